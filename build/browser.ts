@@ -7,12 +7,12 @@ import { run, runPackage } from './run-tool.ts'
  */
 export async function ensureBrowser(): Promise<string | null> {
   if (process.env.GATEHOUSE_CHROMIUM !== undefined || findDebianChromium() !== undefined) return null
-  console.error('Fetching a Chromium for the browser tests …')
+  console.error('Downloading Chromium for the browser tests …')
   const download = await runPackage('playwright', ['install', '--with-deps', 'chromium'], { quiet: true })
   if (download.code === 0) return null
   if (!existsSync('/usr/bin/apt-get'))
     return `Playwright could not download Chromium: ${lastLine(download.output)}`
-  console.error('Playwright could not download one; installing Debian’s package chromium …')
+  console.error('Playwright could not download Chromium. Installing the Debian package …')
   await run('apt-get', ['update', '-qq'], { quiet: true })
   const aptInstall = await run('apt-get', ['install', '-y', '-qq', 'chromium', 'chromium-headless-shell'], {
     quiet: true,

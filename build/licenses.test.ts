@@ -13,7 +13,7 @@ const install = async (name: string, fields: object, text: string | null): Promi
   return join(packageDir, 'index.js')
 }
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'licences-'))
+  folder = await mkdtemp(join(tmpdir(), 'licenses-'))
 })
 afterAll(() => rm(folder, { recursive: true }))
 
@@ -60,11 +60,11 @@ it('prints a shared license text once, with all its packages', async () => {
 
 it('reports every package with an undeclared or disallowed license, or no license text', async () => {
   const files = [
-    await install('none', {}, 'text'),
-    await install('foreign', { license: 'GPL-3.0' }, 'text'),
-    await install('bare', { license: 'MIT' }, null),
+    await install('undeclared', {}, 'text'),
+    await install('copyleft', { license: 'GPL-3.0' }, 'text'),
+    await install('no-text', { license: 'MIT' }, null),
   ]
   await expect(collectLicenses(files)).rejects.toThrow(
-    /bare .*without the text[\s\S]*foreign .*GPL-3.0[\s\S]*none .*names no licence/,
+    /copyleft .*GPL-3.0[\s\S]*no-text .*has no license file[\s\S]*undeclared .*declares no license/,
   )
 })

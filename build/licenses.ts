@@ -47,11 +47,11 @@ export async function readLicense(folder: string): Promise<PackageLicense> {
   const manifest = JSON.parse(await readFile(join(folder, 'package.json'), 'utf8')) as Record<string, unknown>
   const name = `${String(manifest.name)} ${String(manifest.version)}`
   const license = manifest.license
-  if (typeof license !== 'string') throw new Error(`${name} names no licence`)
+  if (typeof license !== 'string') throw new Error(`${name} declares no license`)
   if (!isAllowed(license))
-    throw new Error(`${name} is under ${license}, which is not on the list of build/licenses.ts`)
+    throw new Error(`${name} uses ${license}, which is not on the allowlist in build/licenses.ts`)
   const text = (await readLicenseText(folder)) || (notices[name] ?? '')
-  if (text === '') throw new Error(`${name} comes without the text of its licence (${license})`)
+  if (text === '') throw new Error(`${name} has no license file (${license})`)
   return { name: String(manifest.name), version: String(manifest.version), license, text }
 }
 

@@ -35,24 +35,24 @@ it('reports each missing required file', () => {
 const key = ['-----BEGIN PRIVATE', 'KEY-----\nMIIEvQIBADANBgkqhkiG9w0BAQEF'].join(' ')
 it.each([
   ['dist/main/index.js.map', 'x', 'is a source map'],
-  ['main/index.ts', 'x', 'is a source'],
-  ['dist/renderer/App.tsx', 'x', 'is a source'],
+  ['main/index.ts', 'x', 'is a source file'],
+  ['dist/renderer/App.tsx', 'x', 'is a source file'],
   ['dist/main/engine.test.js', 'x', 'is a test'],
   ['node_modules/ws/index.js', 'x', 'is an installed package'],
   ['dist/.env', 'x', 'is a hidden file'],
-  ['dist/main/tool.exe', 'x', 'is of no kind that ships'],
+  ['dist/main/tool.exe', 'x', 'has an unexpected file type'],
   ['dist/main/a.js', '', 'is empty'],
-  ['dist/main/a.js', key, 'holds a private key'],
-  ['dist/main/a.js', `ghp_${'a1'.repeat(18)}`, 'holds a GitHub token'],
-  ['dist/main/a.js', `npm_${'a1'.repeat(18)}`, 'holds an npm token'],
-  ['dist/main/a.js', `"eyJ${'a'.repeat(20)}.eyJ${'b'.repeat(20)}.${'c'.repeat(20)}"`, 'holds a signed token'],
-  ['dist/main/a.js', '// /build/gatehouse/main/a.ts', 'names /build/gatehouse'],
-  ['dist/main/a.js', '"/home/builder/x"', 'names /home/builder'],
-  ['dist/main/a.js', '//# sourceMappingURL=a.js.map', 'names a source map'],
-  ['dist/renderer/a.js', 'eval("1")', 'makes code of text'],
-  ['dist/renderer/a.js', 'new Function("return this")', 'makes code of text'],
-  ['dist/renderer/a.js', 'node.insertAdjacentHTML("beforeend", x)', 'makes markup of text'],
-])('%s with %j %s', (path, text, message) => {
+  ['dist/main/a.js', key, 'contains a private key'],
+  ['dist/main/a.js', `ghp_${'a1'.repeat(18)}`, 'contains a GitHub token'],
+  ['dist/main/a.js', `npm_${'a1'.repeat(18)}`, 'contains an npm token'],
+  ['dist/main/a.js', `"eyJ${'a'.repeat(20)}.eyJ${'b'.repeat(20)}.${'c'.repeat(20)}"`, 'contains a JWT'],
+  ['dist/main/a.js', '// /build/gatehouse/main/a.ts', 'contains the path /build/gatehouse'],
+  ['dist/main/a.js', '"/home/builder/x"', 'contains the path /home/builder'],
+  ['dist/main/a.js', '//# sourceMappingURL=a.js.map', 'references a source map'],
+  ['dist/renderer/a.js', 'eval("1")', 'uses eval or Function'],
+  ['dist/renderer/a.js', 'new Function("return this")', 'uses eval or Function'],
+  ['dist/renderer/a.js', 'node.insertAdjacentHTML("beforeend", x)', 'inserts raw HTML'],
+])('rejects %s with the content %j because it %s', (path, text, message) => {
   expect(validateWith(file(path, text)).join('\n')).toContain(`${path} ${message}`)
 })
 
@@ -75,6 +75,6 @@ it('reports extra package.json fields and hash mismatches', () => {
 
 it('enforces the archive size limit', () => {
   expect(validateWith(file('dist/main/a.js', 'x'.repeat(maxArchiveBytes))).join()).toContain(
-    'bytes are more than',
+    'bytes exceeds the limit',
   )
 })

@@ -20,14 +20,14 @@ const allowedFilePattern =
 const forbiddenFiles: readonly (readonly [RegExp, string])[] = [
   [/(^|\/)node_modules\//, 'an installed package'],
   [/\.map$/, 'a source map'],
-  [/\.[cm]?tsx?$/, 'a source'],
+  [/\.[cm]?tsx?$/, 'a source file'],
   [/(^|[/.])(test|spec)[/.]/, 'a test'],
   [/(^|\/)\.[^/]/, 'a hidden file'],
 ]
 
 const secretPatterns: readonly (readonly [RegExp, string])[] = [
   [/-----BEGIN [A-Z ]*PRIVATE KEY-----\s*[A-Za-z0-9+/]{24}/, 'a private key'],
-  [/\beyJ[\w-]{16,}\.eyJ[\w-]{16,}\.[\w-]{16,}/, 'a signed token'],
+  [/\beyJ[\w-]{16,}\.eyJ[\w-]{16,}\.[\w-]{16,}/, 'a JWT'],
   [/\bgh[pousr]_[A-Za-z0-9]{36}\b|\bgithub_pat_\w{40,}/, 'a GitHub token'],
   [/\bnpm_[A-Za-z0-9]{36}\b/, 'an npm token'],
   [/\bAKIA[0-9A-Z]{16}\b/, 'an AWS key'],
@@ -61,13 +61,13 @@ export function validateContents(files: readonly AsarFile[], machine: BuildMachi
   for (const file of files) {
     const kind = forbiddenFiles.find(([pattern]) => pattern.test(file.path))?.[1]
     if (kind !== undefined) errors.push(`${file.path} is ${kind}`)
-    else if (!allowedFilePattern.test(file.path)) errors.push(`${file.path} is of no kind that ships`)
-    if (!file.isIntact) errors.push(`${file.path} is not what the header’s hash says`)
+    else if (!allowedFilePattern.test(file.path)) errors.push(`${file.path} has an unexpected file type`)
+    if (!file.isIntact) errors.push(`${file.path} does not match its hash`)
     if (file.content.length === 0) errors.push(`${file.path} is empty`)
     if (codeFilePattern.test(file.path)) errors.push(...validateCode(file, machine))
   }
   const bytes = files.reduce((sum, { content }) => sum + content.length, 0)
-  if (bytes > maxArchiveBytes) errors.push(`${bytes} bytes are more than ${maxArchiveBytes}`)
+  if (bytes > maxArchiveBytes) errors.push(`${bytes} bytes exceeds the limit of ${maxArchiveBytes}`)
   return [...errors, ...validatePackageJson(files)]
 }
 
@@ -75,15 +75,15 @@ function validateCode({ path, content }: AsarFile, machine: BuildMachine): reado
   const text = content.toString('utf8')
   const errors = secretPatterns
     .filter(([pattern]) => pattern.test(text))
-    .map(([, description]) => `${path} holds ${description}`)
-  if (/[#@] ?sourceMappingURL=/.test(text)) errors.push(`${path} names a source map`)
-  for (const folder of machine.folders) if (text.includes(folder)) errors.push(`${path} names ${folder}`)
+    .map(([, description]) => `${path} contains ${description}`)
+  if (/[#@] ?sourceMappingURL=/.test(text)) errors.push(`${path} references a source map`)
+  for (const folder of machine.folders) if (text.includes(folder)) errors.push(`${path} contains the path ${folder}`)
   if (path.startsWith('dist/renderer/') || path.startsWith('dist/preload/')) {
     // The Content Security Policy would block these at runtime. Methods named `eval` are allowed.
     if (/(?<!\.)\beval\s*\((?![^()]*\)\s*\{)|\bnew Function\b|\bFunction\s*\(\s*["'`]/.test(text))
-      errors.push(`${path} makes code of text`)
+      errors.push(`${path} uses eval or Function`)
     if (/\bdocument\.write\b|\.insertAdjacentHTML\b|\.outerHTML\s*=[^=]/.test(text))
-      errors.push(`${path} makes markup of text`)
+      errors.push(`${path} inserts raw HTML`)
   }
   return errors
 }

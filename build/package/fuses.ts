@@ -63,6 +63,6 @@ export async function validateFuses(executable: string, overrides: Section = {})
     const name = FuseV1Options[fuse]
     return state === expected
       ? []
-      : [`${executable}: fuse ${name} is ${String(state)}, wanted ${isEnabled ? 'on' : 'off'}`]
+      : [`${executable}: fuse ${name} is ${String(state)}, expected ${isEnabled ? 'on' : 'off'}`]
   })
 }

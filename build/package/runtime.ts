@@ -8,7 +8,7 @@ import { join } from 'node:path'
 const defaultFuseWire = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX\u0001\u0009101100010'
 
 /** Identifies the dummy executable. */
-export const dummyHeader = '#!/bin/sh\n# Not Electron: a stand-in that holds its place in an unpacked app.\n'
+export const dummyHeader = '#!/bin/sh\n# Placeholder for the Electron executable.\n'
 
 /** Creates a placeholder with the layout of Electron's Linux distribution. */
 export async function createDummyRuntime(folder: string): Promise<string> {
@@ -22,7 +22,7 @@ export async function createDummyRuntime(folder: string): Promise<string> {
   await chmod(join(folder, 'electron'), 0o755)
   await writeFile(join(folder, 'version'), '0.0.0-dummy')
   await writeFile(join(folder, 'locales/en-US.pak'), '')
-  await writeFile(join(folder, 'LICENSE'), 'A stand-in for Electron’s licence file.\n')
-  await writeFile(join(folder, 'LICENSES.chromium.html'), '<!doctype html><title>A stand-in</title>\n')
+  await writeFile(join(folder, 'LICENSE'), 'Placeholder for the Electron license.\n')
+  await writeFile(join(folder, 'LICENSES.chromium.html'), '<!doctype html><title>Placeholder</title>\n')
   return folder
 }

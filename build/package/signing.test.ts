@@ -8,7 +8,7 @@ it.each([
   ['win32', { WIN_CSC_LINK: 'file' }, {}, ''],
   ['darwin', {}, { identity: '-', hardenedRuntime: false, notarize: false }, 'NOT signed'],
   ['darwin', { CSC_LINK: '' }, { identity: '-', hardenedRuntime: false, notarize: false }, 'NOT signed'],
-  ['darwin', { CSC_LINK: 'file' }, { notarize: false }, 'NOT notarised'],
+  ['darwin', { CSC_LINK: 'file' }, { notarize: false }, 'NOT notarized'],
   ['darwin', { CSC_NAME: 'name', ...apple }, { notarize: true }, ''],
 ] as const)('on %s with %j, returns %j and warns "%s"', (platform, env, expected, warning) => {
   const warnings: string[] = []

@@ -23,6 +23,6 @@ export function getMacSigningOptions(
     return { identity: '-', hardenedRuntime: false, notarize: false }
   }
   if (has('APPLE_API_KEY') && has('APPLE_API_KEY_ID') && has('APPLE_API_ISSUER')) return { notarize: true }
-  warn('The app is signed but NOT notarised: no APPLE_API_KEY, APPLE_API_KEY_ID and APPLE_API_ISSUER.')
+  warn('The app is signed but NOT notarized: no APPLE_API_KEY, APPLE_API_KEY_ID and APPLE_API_ISSUER.')
   return { notarize: false }
 }

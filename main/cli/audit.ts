@@ -270,8 +270,8 @@ function formatGroup(group: AuditGroup): readonly string[] {
   const namespaceCounts = namespaces
     .slice(0, 5)
     .map(
-      ({ namespace, count: objectCount }) =>
-        `${namespace === '' ? '(no namespace)' : namespace} ${objectCount}`,
+      ({ namespace, count }) =>
+        `${namespace === '' ? '(no namespace)' : namespace} ${count}`,
     )
   const moreNamespaces = otherNamespaces + Math.max(0, namespaces.length - 5)
   const [first] = examples

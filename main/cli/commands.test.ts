@@ -25,9 +25,9 @@ it.each([
   ['get', 'po', 'web', '-A'],
   ['get', 'po', 'web', '-l', 'a=b'],
   ['get', 'po', '--show-labels', '-o', 'yaml'],
-  ['get', 'po', '--snapshot', '/nowhere/at-all'],
+  ['get', 'po', '--snapshot', '/does/not/exist'],
   ['get', 'po', '--snapshot', '/tmp', '--context', 'a'],
-  ['serve', '--no-open', '--snapshot', '/nowhere/at-all'],
+  ['serve', '--no-open', '--snapshot', '/does/not/exist'],
   ['get'],
   ['nonsense'],
 ])('prints an error and exits with 2 for invalid usage (%s %s %s)', async (...args) => {

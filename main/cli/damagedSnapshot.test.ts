@@ -122,10 +122,10 @@ it('trace does not allow a request if the binding of the denying policy was lost
   const rule = { apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'], operations: ['CREATE'] }
   const binding = (name: string, action: string) =>
     storedObject(admission, 'ValidatingAdmissionPolicyBinding', name, {
-      spec: { policyName: 'never', validationActions: [action] },
+      spec: { policyName: 'deny-all', validationActions: [action] },
     })
   const complete = listWith(
-    storedObject(admission, 'ValidatingAdmissionPolicy', 'never', {
+    storedObject(admission, 'ValidatingAdmissionPolicy', 'deny-all', {
       spec: { matchConstraints: { resourceRules: [rule] }, validations: [{ expression: 'false' }] },
     }),
     binding('audit', 'Audit'),
@@ -136,7 +136,7 @@ it('trace does not allow a request if the binding of the denying policy was lost
     run('trace -f', { 'all.json': text }, manifest, ...flags)
   expect(await runWithSnapshot(complete, '--assume-complete')).toMatchObject({
     code: 1,
-    stdout: expect.stringContaining('never'),
+    stdout: expect.stringContaining('deny-all'),
   })
   expect(await runWithSnapshot(complete.slice(0, -40), '--assume-complete')).toMatchObject({
     code: 2,

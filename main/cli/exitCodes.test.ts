@@ -31,11 +31,11 @@ const huge = file(
     data: { a: 'x'.repeat(3_300_000) },
   }),
 )
-const emptyFolder = join(folder, 'inner')
+const emptyFolder = join(folder, 'empty')
 mkdirSync(emptyFolder)
 /** A kubeconfig whose server is unreachable. */
 const unreachableConfig = file(
-  'dead-config',
+  'unreachable-config',
   JSON.stringify({
     apiVersion: 'v1',
     kind: 'Config',
@@ -62,7 +62,7 @@ describe('usage and input errors', () => {
       ['audit', '--kubeconfig', join(emptyFolder, 'config')],
       `${join(emptyFolder, 'config')}: File not found`,
     ],
-    ['a missing file', ['trace', '-f', 'nowhere.yaml'], 'nowhere.yaml: No such file'],
+    ['a missing file', ['trace', '-f', 'missing.yaml'], 'missing.yaml: No such file'],
     ['an empty folder', ['trace', '-f', emptyFolder], `${emptyFolder}: The folder has no`],
     ['a duplicate key', ['trace', '-f', broken], `${broken}:4:3: Duplicate key`],
     ['a binary file', ['trace', '-f', binary], `${binary}:2:12: YAML does not allow this control character`],

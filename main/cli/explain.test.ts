@@ -28,8 +28,8 @@ it('lists nested fields with --recursive', async () => {
 }, 60_000)
 
 it.each([
-  [['deployments.spec.nothing'], /Field spec\.nothing not found\. Fields of spec: /],
-  [['nothings'], /no resource type "nothings"/],
+  [['deployments.spec.missing'], /Field spec\.missing not found\. Fields of spec: /],
+  [['unknowns'], /no resource type "unknowns"/],
 ])(
   'exits with 3 and prints the reason for %j',
   async (args, message) => {

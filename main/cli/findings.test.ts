@@ -6,7 +6,7 @@ import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
 const folder = mkdtempSync(join(tmpdir(), 'findings-'))
-const invalidSnapshot = join(folder, 'dump.yaml')
+const invalidSnapshot = join(folder, 'invalid.yaml')
 const healthySnapshot = join(folder, 'healthy.yaml')
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
@@ -35,9 +35,9 @@ const run = (...args: readonly string[]) => runCli(['findings', ...args], { home
 
 describe('gatehouse findings', () => {
   it.each([
-    ['--fail-on', 'grave'],
+    ['--fail-on', 'invalid'],
     ['-o', 'xml'],
-    ['--snapshot', '/nowhere/at-all'],
+    ['--snapshot', '/does/not/exist'],
     ['--snapshot', '/tmp', '--context', 'a'],
     ['--nonsense'],
   ])('prints an error and exits with 2 for invalid usage (%s %s %s)', async (...args) => {

@@ -86,13 +86,13 @@ export function formatHealthText({ items, skipped }: HealthReport, showAll: bool
 export function formatSkipped({ skipped }: HealthReport): readonly string[] {
   const groups = Map.groupBy(skipped, ({ error, isMissing }) => {
     if (isMissing) return 'missing'
-    return isNotInSnapshot(error) ? 'absent' : error.status === 403 ? 'forbidden' : 'failed'
+    return isNotInSnapshot(error) ? 'notInSnapshot' : error.status === 403 ? 'forbidden' : 'failed'
   })
   return [...groups]
     .flatMap(([group, entries]) => {
       const kinds = [...new Set(entries.map(({ resource }) => resource))].join(', ')
       if (group === 'forbidden') return [`incomplete: Access is forbidden to ${kinds}.`]
-      if (group === 'absent')
+      if (group === 'notInSnapshot')
         return [
           `incomplete: The snapshot contains no ${kinds}. Use --assume-complete to treat them as empty.`,
         ]

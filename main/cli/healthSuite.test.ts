@@ -69,11 +69,11 @@ test.skipIf(!existsSync(archive))(
   'agrees with the health checks of Argo CD',
   () => {
     const results = runSuite()
-    const { general, overrides, missed, falseAlarms } = computeScores(results)
-    console.log(`figure health.general-agreement ${general.toFixed(1)} % must 60`)
-    console.log(`figure health.agreement ${overrides.toFixed(1)} % must 75`)
-    console.log(`figure health.degraded-shown-healthy ${missed.toFixed(1)} % must 4`)
-    console.log(`figure health.healthy-shown-unhealthy ${falseAlarms.toFixed(1)} % must 8`)
+    const totals = computeScores(results)
+    console.log(`figure health.general-agreement ${totals.general.toFixed(1)} % must 60`)
+    console.log(`figure health.agreement ${totals.overrides.toFixed(1)} % must 75`)
+    console.log(`figure health.degraded-shown-healthy ${totals.missed.toFixed(1)} % must 4`)
+    console.log(`figure health.healthy-shown-unhealthy ${totals.falseAlarms.toFixed(1)} % must 8`)
     // Splits the cases into two stable halves by API group, and scores each half separately.
     const halves = Map.groupBy(
       results,
@@ -86,10 +86,10 @@ test.skipIf(!existsSync(archive))(
       console.log(`Half ${half + 1} (${part.length} cases): ${scores.join(', ')}`)
     }
     expect(results).toHaveLength(808)
-    expect(general).toBeGreaterThanOrEqual(60)
-    expect(overrides).toBeGreaterThanOrEqual(75)
-    expect(missed).toBeLessThanOrEqual(4)
-    expect(falseAlarms).toBeLessThanOrEqual(8)
+    expect(totals.general).toBeGreaterThanOrEqual(60)
+    expect(totals.overrides).toBeGreaterThanOrEqual(75)
+    expect(totals.missed).toBeLessThanOrEqual(4)
+    expect(totals.falseAlarms).toBeLessThanOrEqual(8)
   },
   60_000,
 )

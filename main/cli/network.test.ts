@@ -68,12 +68,12 @@ it('is incomplete if the snapshot may lack policies, or has policies that are no
 
 it('adds access and network checks to findings only with --include', async () => {
   const extra = [
-    '\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: closed, namespace: shop}\nspec: {policyTypes: [Egress]}',
+    '\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: deny-egress, namespace: shop}\nspec: {policyTypes: [Egress]}',
     `
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: open}
-roleRef: {kind: ClusterRole, name: gone}
+metadata: {name: anonymous-access}
+roleRef: {kind: ClusterRole, name: missing}
 subjects: [{kind: User, name: 'system:anonymous'}]`,
   ]
   const findings = (flags: string) =>

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { escapeForTerminal, escapeWrites, hangingIndent } from './terminal.ts'
 
 it.each([
-  ['\u001B]0;taken\u0007', '⟨U+001B⟩]0;taken⟨U+0007⟩'],
+  ['\u001B]0;title\u0007', '⟨U+001B⟩]0;title⟨U+0007⟩'],
   ['\u009B5n', '⟨U+009B⟩5n'],
   ['good\rbad', 'good⟨U+000D⟩bad'],
   ['invoice\u202Egnp.exe', 'invoice⟨U+202E⟩gnp.exe'],

@@ -73,7 +73,7 @@ test.each([
       'failed',
     ],
   ] as const
-  const report = await run({ 'any.yaml': nativeSuite(objects, ...cases.map(([overrides]) => overrides)) })
+  const report = await run({ 'tests.yaml': nativeSuite(objects, ...cases.map(([overrides]) => overrides)) })
   expect(outcomes(report)).toEqual(cases.map(([, outcome]) => outcome))
   expect(report.untested.map(({ expression }) => expression)).toEqual(
     objects === nativePolicies ? ['true'] : [],
@@ -87,7 +87,7 @@ test('runs a Kyverno mutation before a native validation', async () => {
   const suite = nativeSuite([...nativePolicies, mutating], {
     expect: { verdict: 'allowed', object: { metadata: { labels: { team: 'a' } } } },
   })
-  expect(outcomes(await run({ 'any.yaml': suite }))).toEqual(['passed'])
+  expect(outcomes(await run({ 'tests.yaml': suite }))).toEqual(['passed'])
 })
 
 test('leaves a test undetermined if it depends on a webhook', async () => {
@@ -97,7 +97,7 @@ test('leaves a test undetermined if it depends on a webhook', async () => {
     { expect: { verdict: 'allowed' } },
     { assumeWebhooks: 'allow', expect: { verdict: 'allowed' } },
   )
-  expect(outcomes(await run({ 'any.yaml': suite }))).toEqual(['undetermined', 'passed'])
+  expect(outcomes(await run({ 'tests.yaml': suite }))).toEqual(['undetermined', 'passed'])
 })
 
 test('generates passing tests and omits Secret values', async () => {

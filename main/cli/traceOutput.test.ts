@@ -20,15 +20,15 @@ const request: TraceRequest = {
 const step = (overrides: Partial<TraceStep>): TraceStep => ({
   phase: 'validatingPolicy',
   kind: 'ValidatingAdmissionPolicy',
-  name: 'few',
-  binding: 'few-b',
+  name: 'replica-limit',
+  binding: 'limit-binding',
   round: 0,
   outcome: 'denied',
   certainty: 'predicted',
   reason: 'too many\nreplicas',
   ...overrides,
 })
-const status = { code: 422, reason: 'Invalid', message: 'no' }
+const status = { code: 422, reason: 'Invalid', message: 'request denied' }
 const tracedRequest = (steps: readonly TraceStep[]): TracedRequest => ({
   request,
   check: null,
@@ -37,11 +37,11 @@ const tracedRequest = (steps: readonly TraceStep[]): TracedRequest => ({
     verdict: 'denied',
     status,
     steps,
-    warnings: ['old'],
+    warnings: ['deprecated API'],
     auditAnnotations: { key: 'value' },
     objects: [null, { kind: 'Deployment' }],
-    assumptions: ['granted'],
-    gaps: [{ kind: 'denied', message: 'may not read' }],
+    assumptions: ['RBAC allows the request'],
+    gaps: [{ kind: 'denied', message: 'cannot list namespaces' }],
     dependencies: [],
   },
 })
@@ -65,8 +65,8 @@ it('prints the documented JSON fields, and a list for several requests', () => {
       {
         phase: 'validatingPolicy',
         kind: 'ValidatingAdmissionPolicy',
-        name: 'few',
-        binding: 'few-b',
+        name: 'replica-limit',
+        binding: 'limit-binding',
         round: 0,
         outcome: 'denied',
         certainty: 'predicted',
@@ -75,11 +75,11 @@ it('prints the documented JSON fields, and a list for several requests', () => {
         status,
       },
     ],
-    warnings: ['old'],
+    warnings: ['deprecated API'],
     auditAnnotations: { key: 'value' },
     object: { kind: 'Deployment' },
-    assumptions: ['granted'],
-    gaps: ['may not read'],
+    assumptions: ['RBAC allows the request'],
+    gaps: ['cannot list namespaces'],
   })
   expect(tracesToJson([result, result])).toMatchObject({
     version: 1,
@@ -99,13 +99,13 @@ it('prints the verdict first, and counts unmatched and unreached steps', () => {
   expect(text.split('\n').slice(0, 3)).toEqual([
     'CREATE Deployment (apps/v1 deployments) cart in namespace shop as me',
     '  Denied with 422 Invalid.',
-    '  no',
+    '  request denied',
   ])
-  expect(text).toContain('✗  denies              few, binding few-b\n       too many\n       replicas')
+  expect(text).toContain('✗  denies              replica-limit, binding limit-binding\n       too many\n       replicas')
   expect(text).toContain('1 does not match')
   expect(text).toContain('1 is not reached')
   expect(text).not.toContain('later')
-  for (const part of ['Warnings', 'key: value', 'may not read', 'granted']) expect(text).toContain(part)
+  for (const part of ['Warnings', 'key: value', 'cannot list namespaces', 'RBAC allows the request']) expect(text).toContain(part)
 })
 
 it('lists unmatched steps with --all', () => {
@@ -116,7 +116,7 @@ it('lists unmatched steps with --all', () => {
 
 it('reports the mutating webhook that could prevent a denial', () => {
   const undecided = tracedRequest([
-    step({ phase: 'mutatingWebhook', name: 'c', webhook: 'w.x', outcome: 'called', certainty: 'unknown' }),
+    step({ phase: 'mutatingWebhook', name: 'c', webhook: 'inject.example.com', outcome: 'called', certainty: 'unknown' }),
     step({
       certainty: 'unknown',
       field: 'f',
@@ -135,7 +135,7 @@ it('reports the mutating webhook that could prevent a denial', () => {
     { ...undecided, trace: { ...undecided.trace, verdict: 'unknown', status: null } },
     false,
   )
-  expect(text).toContain('Unknown: few will deny the request (7 > 5) unless w.x mutates the object first.')
+  expect(text).toContain('Unknown: replica-limit will deny the request (7 > 5) unless inject.example.com mutates the object first.')
   expect(text).toContain('?  may deny')
 })
 
@@ -152,12 +152,12 @@ it.each([
   [
     'differs from the prediction',
     'denied',
-    ['other words'],
-    'Differences from the prediction\n    other words',
+    ['message differs'],
+    'Differences from the prediction\n    message differs',
   ],
 ] as const)('reports a dry run that %s', (_name, predicted, differences, expected) => {
   const result = tracedRequest([step({})])
-  const check = { allowed: false, code: 422, reason: 'Invalid', message: 'no', warnings: [], durationMs: 1 }
+  const check = { allowed: false, code: 422, reason: 'Invalid', message: 'request denied', warnings: [], durationMs: 1 }
   const text = formatTrace(
     { ...result, predicted, check: { ...check, differences, trace: result.trace } },
     false,

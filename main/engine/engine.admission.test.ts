@@ -88,7 +88,7 @@ test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
   async operation => {
     const resource = { group: '', version: 'v1', resource: 'configmaps' }
     const text = (value: string) =>
-      `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: fresh\n  namespace: shop\n  labels: {app: x}\ndata:\n  a: ${value}\n`
+      `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: new-config\n  namespace: shop\n  labels: {app: x}\ndata:\n  a: ${value}\n`
     const request = (value: string): Partial<TraceQuery> => ({
       resource,
       operation,
@@ -109,7 +109,7 @@ test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
     const objects = JSON.parse(large.objectsText ?? '') as unknown[]
     expect(objects).toHaveLength(small.trace.objects.length)
     expect(objects.at(-1)).toMatchObject({
-      metadata: { name: 'fresh', namespace: 'shop', labels: { app: 'x' } },
+      metadata: { name: 'new-config', namespace: 'shop', labels: { app: 'x' } },
       data: { a: 'b'.repeat(200_000) },
     })
   },
@@ -127,10 +127,10 @@ test.each([
   ],
   [
     'a kind that is not served',
-    { resource: { group: 'no', version: 'v1', resource: 'things' } },
+    { resource: { group: 'example.com', version: 'v1', resource: 'things' } },
     { error: { kind: 'gone' } },
   ],
-  ['no such subresource', { subresource: 'nothing' }, { error: { kind: 'gone' } }],
+  ['an unknown subresource', { subresource: 'nonexistent' }, { error: { kind: 'gone' } }],
   [
     'an update of a missing object',
     { operation: 'UPDATE' },
@@ -181,26 +181,26 @@ test('traces a kind without an object, and does not report it as admitted', asyn
 })
 
 test('traces a request as another user', async () => {
-  const view = await runTrace({ user: { username: 'somebody', groups: ['readers'] } })
-  expect(JSON.stringify(view)).toContain('somebody')
+  const view = await runTrace({ user: { username: 'alice', groups: ['readers'] } })
+  expect(JSON.stringify(view)).toContain('alice')
 })
 
 test('masks Secret values', async () => {
-  const value = Buffer.from('open-sesame-4711').toString('base64')
-  const text = `apiVersion: v1\nkind: Secret\nmetadata: {name: s, namespace: shop}\ndata: {key: ${value}}\nstringData: {plain: open-barley}\n`
+  const value = Buffer.from('encoded-password').toString('base64')
+  const text = `apiVersion: v1\nkind: Secret\nmetadata: {name: s, namespace: shop}\ndata: {key: ${value}}\nstringData: {plain: plain-password}\n`
   const view = await runTrace({
     resource: { group: '', version: 'v1', resource: 'secrets' },
     object: { type: 'text', text },
   })
   expect(view.state).toBe('traced')
   const serialized = JSON.stringify(view)
-  expect(serialized).not.toMatch(/open-sesame-4711|open-barley/)
+  expect(serialized).not.toMatch(/encoded-password|plain-password/)
   expect(serialized).not.toContain(value)
   expect(serialized).toContain('fingerprint')
 })
 
 test('traces against a snapshot but rejects a dry run', async () => {
-  const file = join(folder, 'dump.yaml')
+  const file = join(folder, 'snapshot.yaml')
   writeFileSync(file, pod())
   const snapshot = await engine.snapshots.add([file], { persist: false })
   await engine.contexts.open(snapshot)
@@ -246,7 +246,7 @@ test('audits the cluster, exports the findings and releases its resources', asyn
 test('reports the effect of a draft policy, and the error position for an invalid draft', async () => {
   const draft = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
-metadata: {name: few}
+metadata: {name: max-replicas}
 spec:
   matchConstraints:
     resourceRules:
@@ -257,9 +257,9 @@ spec:
   const view = await firstValue(notify => openAudit({ draft, namespaces: ['shop'] }, notify), isAuditDone)
   expect(view).toMatchObject({
     state: 'done',
-    groups: [{ policy: 'few', change: 'new', message: 'too many' }],
+    groups: [{ policy: 'max-replicas', change: 'new', message: 'too many' }],
   })
-  expect(view.assumptions.join(' ')).toContain('Policy few has no binding')
+  expect(view.assumptions.join(' ')).toContain('Policy max-replicas has no binding')
   const invalid = await firstValue(notify => openAudit({ draft: 'a: 1\na: 2\n' }, notify), isAuditDone)
   expect(invalid).toMatchObject({ state: 'invalid', line: 2, error: { kind: 'invalid' } })
 })
@@ -275,8 +275,8 @@ test('evaluates playground input against a request', async () => {
 apiVersion: admissionregistration.k8s.io/v1
 metadata: {name: p}
 spec:
-  variables: [{name: many, expression: object.spec.containers.size()}]
-  validations: [{expression: variables.many > 1, messageExpression: "'has ' + string(variables.many)"}]
+  variables: [{name: containerCount, expression: object.spec.containers.size()}]
+  validations: [{expression: variables.containerCount > 1, messageExpression: "'has ' + string(variables.containerCount)"}]
 `
   expect(await evaluate({ type: 'policy', text: policy })).toMatchObject({
     expressions: [

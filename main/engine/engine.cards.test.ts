@@ -44,12 +44,12 @@ describe('workload cards', () => {
 
   it('show the cause of a problem, and do not link workloads through shared objects', async () => {
     const context = await open([
-      ...deployment('a', [running], { spec: podSpecWithEnvFrom('shared', 'lost') }),
+      ...deployment('a', [running], { spec: podSpecWithEnvFrom('shared', 'missing') }),
       ...deployment('b', [crashing], { spec: podSpecWithEnvFrom('shared') }),
       object('ConfigMap/shared'),
     ])
     expect(edges(await namespaceMap(context))).toEqual([
-      'Deployment/a reads ConfigMap/lost (Not found)',
+      'Deployment/a reads ConfigMap/missing (Not found)',
       'Deployment/b owns Pod/b-1-0',
     ])
   })

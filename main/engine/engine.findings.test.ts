@@ -119,7 +119,7 @@ function clusterYaml(servingCert: string, secretKind = 'Secret'): string {
     object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicyBinding', 'b', {
       spec: { policyName: 'p', validationActions: ['Deny'] },
     }),
-    object('v1', 'ConfigMap', 'bare', {}, 'acme'),
+    object('v1', 'ConfigMap', 'no-data', {}, 'acme'),
   ]
     .map(item => {
       const slice = item as { metadata: { labels?: object }; kind: string }
@@ -152,8 +152,8 @@ describe('findings in a snapshot', () => {
     ],
     ['is unrelated to the webhook', (): string => otherCa.issue('DNS:metrics.acme.svc').cert, []],
     ['is malformed', (): string => 'no certificate', []],
-  ] as const)('checks a serving certificate that %s', async (name, serving, expected) => {
-    const view = await waitForFindings(await addSnapshot(name.replaceAll(/\W/g, ''), clusterYaml(serving())))
+  ] as const)('checks a serving certificate that %s', async (name, issueCert, expected) => {
+    const view = await waitForFindings(await addSnapshot(name.replaceAll(/\W/g, ''), clusterYaml(issueCert())))
     expect(view.findings.map(({ id }) => id).filter(id => id.startsWith('serving-'))).toEqual(expected)
     expect(JSON.stringify(view)).not.toContain(base64('key'))
   })
@@ -164,7 +164,7 @@ describe('findings in a snapshot', () => {
     )
     const [finding] = view.findings.filter(({ id }) => id === 'expression-fails')
     expect(finding?.evidence.join()).toContain('no such key: data')
-    expect(finding?.objects.map(({ ref }) => ref.name)).toEqual(['p', 'bare'])
+    expect(finding?.objects.map(({ ref }) => ref.name)).toEqual(['p', 'no-data'])
     expect(view.trials).toEqual({ done: 1, total: 1 })
   })
 
@@ -181,14 +181,14 @@ describe('findings in a snapshot', () => {
         ),
       ),
     )
-    expect(view.findings.find(({ id }) => id === 'expression-fails')?.objects[1]?.ref.name).toBe('bare')
+    expect(view.findings.find(({ id }) => id === 'expression-fails')?.objects[1]?.ref.name).toBe('no-data')
   })
 
   it('notes kinds absent from the snapshot instead of reporting missing objects', async () => {
     const orphanBinding = stringify(
       object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicyBinding', 'b', {
         metadata: { name: 'b' },
-        spec: { policyName: 'gone', validationActions: ['Deny'] },
+        spec: { policyName: 'missing', validationActions: ['Deny'] },
       }),
     )
     const view = await waitForFindings(await addSnapshot('partial', orphanBinding))
@@ -251,10 +251,10 @@ describe('requests made for findings', () => {
       .poll(() => requestedPaths(context))
       .toEqual(expect.arrayContaining(['/metrics', '/api/v1/configmaps?limit=50']))
     expect((await requestedPaths(context)).filter(path => /secrets|\/pods/.test(path))).toEqual([])
-    const serving = () => state.take()?.webhooks.map(item => item.serving.state)
-    expect(serving()).toEqual(['notChecked'])
+    const servingStates = () => state.take()?.webhooks.map(item => item.serving.state)
+    expect(servingStates()).toEqual(['notChecked'])
     state.update({ readSecrets: true })
-    await expect.poll(serving).toEqual(['known'])
+    await expect.poll(servingStates).toEqual(['known'])
     expect((await requestedPaths(context)).filter(path => path.includes('/secrets'))).toHaveLength(1)
     state.close()
     // The opt-in lasts until the context is closed.

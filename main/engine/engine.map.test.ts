@@ -23,7 +23,7 @@ setUpEngine()
 
 describe('object map', () => {
   const web = [
-    ...deployment('web', [running, running, crashing], { spec: podSpecWithEnvFrom('env', 'lost') }),
+    ...deployment('web', [running, running, crashing], { spec: podSpecWithEnvFrom('env', 'missing') }),
     object('ConfigMap/env'),
     object('Service/web', { spec: { selector: { app: 'web' } } }),
     object('Service/external', { spec: {} }),
@@ -40,7 +40,7 @@ describe('object map', () => {
     expect(edges(map)).toEqual([
       'Deployment/web owns ReplicaSet/web-1',
       'Deployment/web reads ConfigMap/env',
-      'Deployment/web reads ConfigMap/lost (Not found)',
+      'Deployment/web reads ConfigMap/missing (Not found)',
       'HorizontalPodAutoscaler/web scales Deployment/web',
       'Ingress/web routes to Service/web',
       'ReplicaSet/web-1 owns 2 Pods',
@@ -77,7 +77,7 @@ describe('object map', () => {
 
   it('follows a webhook to the Service in the named namespace', async () => {
     const webhooks = [{ name: 'a.b.c', clientConfig: { service: { namespace: 'shop', name: 'web' } } }]
-    const sameNamedService = object('Service/web', { metadata: { namespace: 'other', uid: 'twin' } })
+    const sameNamedService = object('Service/web', { metadata: { namespace: 'other', uid: 'other-uid' } })
     const context = await open([
       ...web,
       sameNamedService,
@@ -114,7 +114,7 @@ describe('object map', () => {
       object('ValidatingAdmissionPolicy/limit', {
         spec: { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } },
       }),
-      binding('named', { policyName: 'limit', paramRef: { name: 'five', namespace: 'shop' } }),
+      binding('named', { policyName: 'limit', paramRef: { name: 'limits', namespace: 'shop' } }),
       binding('anywhere', { policyName: 'limit', paramRef: { name: 'other' } }),
       binding('unrelated', { policyName: 'other' }),
     ]
@@ -124,7 +124,7 @@ describe('object map', () => {
       'ValidatingAdmissionPolicyBinding/anywhere binds ValidatingAdmissionPolicy/limit',
       'ValidatingAdmissionPolicyBinding/anywhere uses parameters ConfigMap/other',
       'ValidatingAdmissionPolicyBinding/named binds ValidatingAdmissionPolicy/limit',
-      'ValidatingAdmissionPolicyBinding/named uses parameters ConfigMap/five (Not found)',
+      'ValidatingAdmissionPolicyBinding/named uses parameters ConfigMap/limits (Not found)',
     ])
   })
 })
@@ -227,8 +227,8 @@ describe('namespace map', () => {
     const kinds = [...Object.keys(apiVersions), 'Pod', 'Service'].filter(
       kind => !clusterScoped.test(kind) && kind !== 'EndpointSlice',
     )
-    const context = await open(kinds.map(kind => object(`${kind}/odd`, malformed)))
-    expect((await namespaceMap(context, { find: 'odd' })).groups.flatMap(({ nodes }) => nodes)).toHaveLength(
+    const context = await open(kinds.map(kind => object(`${kind}/malformed`, malformed)))
+    expect((await namespaceMap(context, { find: 'malformed' })).groups.flatMap(({ nodes }) => nodes)).toHaveLength(
       kinds.length,
     )
   })
@@ -253,13 +253,13 @@ describe('problems', () => {
     })
     const history = [
       ...deployment('web', [running], { spec: optional }),
-      ...deployment('off', [], { spec: podSpecWithEnvFrom('lost') }),
+      ...deployment('scaled-down', [], { spec: podSpecWithEnvFrom('missing') }),
       object('Pod/evicted', {
         owner: 'ReplicaSet/web-1',
         spec: podSpec(),
         status: { phase: 'Failed', reason: 'Evicted' },
       }),
-      object('Service/off', { spec: { selector: { app: 'off' } } }),
+      object('Service/scaled-down', { spec: { selector: { app: 'scaled-down' } } }),
       object('CronJob/report'),
       job('old', 'Failed', 3),
       object('Pod/old-x', { owner: 'Job/old', spec: podSpec(), status: failed }),
@@ -308,9 +308,9 @@ describe('problems', () => {
   })
 
   it('lists the missing Secret of a running workload', async () => {
-    const spec = podSpec({ containers: [{ name: 'app', envFrom: [{ secretRef: { name: 'lost' } }] }] })
+    const spec = podSpec({ containers: [{ name: 'app', envFrom: [{ secretRef: { name: 'missing' } }] }] })
     const context = await open(deployment('a', [running], { spec }), ['Secret'])
-    expect(await problems(context)).toMatchObject([{ title: 'Secret lost not found' }])
+    expect(await problems(context)).toMatchObject([{ title: 'Secret missing not found' }])
   })
 
   it('does not count a finished Pod as the backend of a Service', async () => {

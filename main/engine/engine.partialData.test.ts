@@ -41,7 +41,7 @@ const faults = (['forbid', 'outage', 'corrupt'] as const).flatMap(type => {
 })
 
 const runCli = warmCli()
-const folder = mkdtempSync(join(tmpdir(), 'less-data-'))
+const folder = mkdtempSync(join(tmpdir(), 'partial-data-'))
 const objects = new Map<string, readonly KubeObject[]>()
 let sample: SampleServer
 

@@ -20,11 +20,11 @@ beforeAll(async () => {
   server = await new TestServer().listen()
   mkdirSync(settingsFolder(env, process.platform), { recursive: true })
   mkdirSync(join(home, 'kube'))
-  symlinkSync(join(home, 'kube'), join(home, 'kk'), 'junction')
+  symlinkSync(join(home, 'kube'), join(home, 'link'), 'junction')
   const cluster = { server: `https://127.0.0.1:${server.port}`, 'insecure-skip-tls-verify': true }
   const contexts = [{ name: 'live-eu', context: { cluster: 'c' } }]
   writeFileSync(join(home, 'kube/config'), JSON.stringify({ contexts, clusters: [{ name: 'c', cluster }] }))
-  engine = await createEngine({ host: 'serve', version: '0', env, kubeconfig: join(home, 'kk/config') })
+  engine = await createEngine({ host: 'serve', version: '0', env, kubeconfig: join(home, 'link/config') })
 })
 beforeEach(() => writeFileSync(file, '{}'))
 afterAll(async () => {
@@ -62,11 +62,11 @@ test('rejects a planned write while the settings are invalid, and accepts it onc
 test.each([
   ['the settings become invalid', broken],
   [
-    'another path is marked read-only',
+    'the context is marked read-only under its real path',
     JSON.stringify({ protectedIds: [`${join(home, 'kube/config')}#live-eu`] }),
   ],
 ])('rejects a confirmed write on an open session after %s', async (_name, settings) => {
-  const { session } = await engine.contexts.open(`${join(home, 'kk/config')}#live-eu`)
+  const { session } = await engine.contexts.open(`${join(home, 'link/config')}#live-eu`)
   expect(session.isReadOnly).toBe(false)
   writeFileSync(file, settings)
   const write = { method: 'DELETE', path: '/api/v1/namespaces/shop', purpose: 'delete shop' } as const

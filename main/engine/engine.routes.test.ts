@@ -91,8 +91,8 @@ it.concurrent.each([
   ],
   [
     'the egress of the controller',
-    [policy({ policyTypes: ['Egress'] }, 'edge/out')],
-    /^NetworkPolicy out.*egress rules/,
+    [policy({ policyTypes: ['Egress'] }, 'edge/deny-egress')],
+    /^NetworkPolicy deny-egress.*egress rules/,
   ],
   ['a port that no source can reach', [cloudIngress, allow(9090)], /No ingress rule allows TCP 8080/],
   ['a public ipBlock', withIpBlock('203.0.113.0/24', '10.1.0.7'), /TCP 8080/],

@@ -18,7 +18,7 @@ const secrets = { group: '', version: 'v1', resource: 'secrets' }
 const webTls: ObjectRef = { resource: secrets, namespace: 'shop', name: 'web-tls' } as ObjectRef
 
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'hidden-'))
+  folder = mkdtempSync(join(tmpdir(), 'secret-leaks-'))
   engine = await createEngine({ host: 'serve', version: '0', env: { HOME: folder } })
   await engine.contexts.open(context)
   const api = engine.contexts.get(context)
@@ -125,14 +125,14 @@ test('does not leak Secret values in CLI text or JSON output', async () => {
 
 const draft = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
-metadata: {name: nosy}
+metadata: {name: leak-secrets}
 spec:
   matchConstraints:
     resourceRules:
     - {apiGroups: [''], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [secrets]}
   validations:
   - expression: "!('tls.key' in object.data) || object.data['tls.key'] == ''"
-    messageExpression: "'it is ' + object.data['tls.key'].substring(3, 40) + object.data['tls.crt'].lowerAscii()"
+    messageExpression: "'value: ' + object.data['tls.key'].substring(3, 40) + object.data['tls.crt'].lowerAscii()"
   - expression: "!('tls.key' in object.data) || quantity(object.data['tls.key']).isInteger()"
 `
 

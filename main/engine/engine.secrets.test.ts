@@ -95,7 +95,7 @@ async function handleRequest(request: IncomingMessage, response: ServerResponse)
       return void response.end(JSON.stringify({ id_token: newIdToken, refresh_token: newRefreshToken }))
     response.writeHead(400)
     return void response.end(
-      JSON.stringify({ error_description: `no: ${body} of ${request.headers.authorization}` }),
+      JSON.stringify({ error_description: `invalid request: ${body} from ${request.headers.authorization}` }),
     )
   }
   if (url.startsWith('/open/')) return void handleAuthorized(url, response)
@@ -109,7 +109,7 @@ async function handleRequest(request: IncomingMessage, response: ServerResponse)
     Buffer.from(text).toString('base64'),
     JSON.stringify(text),
   ])
-  const message = `refused ${authorization}, that is ${quoted.join(' and ')}; cookie: a=b; session=${sessionCookie}`
+  const message = `refused ${authorization}, encoded as ${quoted.join(' and ')}; cookie: a=b; session=${sessionCookie}`
   const text = JSON.stringify({
     kind: 'Status',
     message,
@@ -164,7 +164,7 @@ function handleAuthorized(url: string, response: ServerResponse): unknown {
       kind: 'Status',
       code: 422,
       reason: 'Invalid',
-      message: `Secret "db" is invalid: data[password]: Invalid value: "${secretData}": no, and ${JSON.stringify(secretObject)}`,
+      message: `Secret "db" is invalid: data[password]: Invalid value: "${secretData}": invalid, in ${JSON.stringify(secretObject)}`,
     })
   if (path?.endsWith('/secrets')) return json(500, secretObject)
   return json(404, { kind: 'Status', code: 404, message: 'not found' })
@@ -237,13 +237,13 @@ function createUsers(): readonly User[] {
         ],
         [
           { name: 'SOME_TOKEN', value: createMarker('exec environment') },
-          { name: 'PLAIN', value: createMarker('exec environment of a plain name') },
+          { name: 'PLAIN', value: createMarker('exec environment variable with a harmless name') },
         ],
       ),
     },
     {
-      name: 'execBabbles',
-      user: execUser('babbles', `console.log('${garbage}'); console.error('token: ${garbage}')`),
+      name: 'execInvalidOutput',
+      user: execUser('invalid-output', `console.log('${garbage}'); console.error('token: ${garbage}')`),
     },
     { name: 'execWorks', user: execUser('works', `console.log('${credential}')`) },
     {
@@ -274,7 +274,7 @@ function createUsers(): readonly User[] {
     {
       name: 'address',
       user: {},
-      cluster: { server: `http://me:${createMarker('password in the address of the server')}@127.0.0.1:1` },
+      cluster: { server: `http://me:${createMarker('server URL password')}@127.0.0.1:1` },
     },
     {
       name: 'open',
@@ -298,7 +298,7 @@ function buildKubeconfig(users: readonly User[]): string {
 }
 
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'planted-'))
+  folder = mkdtempSync(join(tmpdir(), 'secrets-'))
   server = createServer(
     ca.issue('IP:127.0.0.1'),
     (request, response) => void handleRequest(request, response),
@@ -352,9 +352,9 @@ async function exercise(): Promise<void> {
   const texts = [
     `Authorization: Bearer ${createMarker('bearer header in a report')}`,
     `authorization: Basic ${Buffer.from(`a:${createMarker('basic header in a report')}`).toString('base64')}`,
-    `GET https://x/y?access_token=${createMarker('token in an address')}&a=b`,
-    `https://me:${createMarker('password in an address')}@host/`,
-    `https://${createMarker('token in place of a user')}@host/`,
+    `GET https://x/y?access_token=${createMarker('URL query token')}&a=b`,
+    `https://me:${createMarker('URL password')}@host/`,
+    `https://${createMarker('token as URL username')}@host/`,
     `Cookie: a=b; sid=${createMarker('second cookie of a header')}; c=d`,
     `set-cookie: x=${createMarker('set-cookie')}; HttpOnly`,
     jwt({ a: 1 }, createMarker('JWT in a report')),
@@ -407,16 +407,16 @@ async function readSecrets(context: string): Promise<void> {
 async function collectOutputs(): Promise<ReadonlyMap<string, string>> {
   const { handlers } = engine
   const outputs = new Map<string, string>()
-  for (const hidesNames of [false, true]) {
-    const preview = await handlers['diagnostics.prepareBundle']({ hideNames: hidesNames }, signal)
+  for (const hideNames of [false, true]) {
+    const preview = await handlers['diagnostics.prepareBundle']({ hideNames }, signal)
     const { path } = await handlers['diagnostics.writeBundle'](
       { id: preview.id, folder: join(folder, 'out') },
       signal,
     )
-    outputs.set(`bundle ${hidesNames}`, gunzipSync(readFileSync(path)).toString('latin1'))
+    outputs.set(`bundle ${hideNames}`, gunzipSync(readFileSync(path)).toString('latin1'))
     for (const { name } of preview.files)
       outputs.set(
-        `${name} ${hidesNames}`,
+        `${name} ${hideNames}`,
         await handlers['diagnostics.bundleFile']({ id: preview.id, name }, signal),
       )
   }
@@ -468,11 +468,11 @@ test('omits context, cluster, user, server and folder names from an anonymized b
   const preview = await handlers['diagnostics.prepareBundle']({ hideNames: true }, signal)
   for (const { name } of preview.files) {
     const text = await handlers['diagnostics.bundleFile']({ id: preview.id, name }, signal)
-    for (const hidden of [folder, 'Acme', 'execBabbles', 'oidcWorks', 'byTokenFile', '/db"', '/shop/'])
+    for (const hidden of [folder, 'Acme', 'execInvalidOutput', 'oidcWorks', 'byTokenFile', '/db"', '/shop/'])
       expect(text, `${hidden} in ${name}`).not.toContain(hidden)
   }
   const fullBundle = await handlers['diagnostics.prepareBundle']({ hideNames: false }, signal)
   expect(
     await handlers['diagnostics.bundleFile']({ id: fullBundle.id, name: 'contexts.json' }, signal),
-  ).toContain('execBabbles')
+  ).toContain('execInvalidOutput')
 })

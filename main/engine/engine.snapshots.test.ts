@@ -29,7 +29,7 @@ function start(): Promise<Engine> {
 }
 
 async function write(name: string, content: string): Promise<string> {
-  const file = path.join(home, 'dumps', name)
+  const file = path.join(home, 'snapshots', name)
   await mkdir(path.dirname(file), { recursive: true })
   await writeFile(file, content)
   return file
@@ -91,7 +91,7 @@ it('cancels loading on close and rereads the files on reopen', async () => {
 })
 
 it('marks an unreadable snapshot unreachable and reloads it on retry', async () => {
-  const context = await add(await write('a.json', 'nothing'))
+  const context = await add(await write('a.json', 'plain text'))
   await call('contexts.open', context)
   await waitUntil(() => stateOf(context)?.phase === 'unreachable')
   expect(stateOf(context)?.reason?.message).toContain('No objects found in a.json')

@@ -27,10 +27,10 @@ function randomMarker(): string {
 }
 
 const configMap = (value: string, kind = 'ConfigMap') =>
-  `apiVersion: v1\nkind: ${kind}\nmetadata: { name: kept, namespace: shop }\n${kind === 'Secret' ? 'stringData' : 'data'}: { colour: ${value} }\n`
+  `apiVersion: v1\nkind: ${kind}\nmetadata: { name: example, namespace: shop }\n${kind === 'Secret' ? 'stringData' : 'data'}: { color: ${value} }\n`
 
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'kept-'))
+  folder = mkdtempSync(join(tmpdir(), 'stored-data-'))
   engine = await createEngine({ host: 'serve', version: '0', env: { HOME: folder } })
   const api = await engine.contexts.open(context)
   await vi.waitFor(() => expect(api.discovery.get().readAt).toBeGreaterThan(0), waitOptions)
@@ -38,7 +38,7 @@ beforeAll(async () => {
   await write(configMap(markers.second))
   for (const text of [configMap(markers.draft), configMap(markers.secret, 'Secret')])
     await engine.handlers['writes.openDraft']({ context, ref: null, text }, signal)
-  await plan(`apiVersion: v1\nkind: Service\nmetadata: { name: kept }\nspec: { type: ${markers.rejected} }\n`)
+  await plan(`apiVersion: v1\nkind: Service\nmetadata: { name: example }\nspec: { type: ${markers.rejected} }\n`)
 }, 60_000)
 afterAll(async () => {
   await engine?.close()
@@ -79,9 +79,9 @@ async function write(text: string): Promise<void> {
 const getHistory = () =>
   engine.handlers['writes.history']({ search: '', context: '', from: 0, count: 10 }, signal)
 
-async function readBundleText(hidesNames: boolean): Promise<string> {
+async function readBundleText(hideNames: boolean): Promise<string> {
   const { handlers } = engine
-  const preview = await handlers['diagnostics.prepareBundle']({ hideNames: hidesNames }, signal)
+  const preview = await handlers['diagnostics.prepareBundle']({ hideNames }, signal)
   const previews = await Promise.all(
     preview.files.map(({ name }) => handlers['diagnostics.bundleFile']({ id: preview.id, name }, signal)),
   )
@@ -96,8 +96,8 @@ test('excludes drafts and history values from support bundles', async () => {
   for (const value of [first, second, draft]) expect(readStoredText()).toContain(value)
   expect(readStoredText()).not.toContain(secret)
   expect((await getHistory()).total).toBe(2)
-  for (const hidesNames of [false, true]) {
-    const text = await readBundleText(hidesNames)
+  for (const hideNames of [false, true]) {
+    const text = await readBundleText(hideNames)
     expect(text).toContain('log.jsonl')
     for (const value of Object.values(markers)) expect(text).not.toContain(value)
   }

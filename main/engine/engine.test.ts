@@ -20,14 +20,14 @@ afterEach(() => {
 
 /** Makes the sample cluster fail to start, since its socket is in the temp directory (except on Windows). */
 function stubMissingTempDir(): void {
-  vi.stubEnv('TMPDIR', join(folder, 'not-there'))
+  vi.stubEnv('TMPDIR', join(folder, 'nonexistent'))
 }
 
 test.skipIf(process.platform === 'win32')(
   'retries a failed sample cluster start on the next open',
   async () => {
     stubMissingTempDir()
-    await expect(engine.contexts.open(sampleEntry.id)).rejects.toThrow(/not-there/)
+    await expect(engine.contexts.open(sampleEntry.id)).rejects.toThrow(/nonexistent/)
     vi.unstubAllEnvs()
     const api = await engine.contexts.open(sampleEntry.id)
     await expect.poll(() => api.session.state.get().phase).toBe('ready')
@@ -39,7 +39,7 @@ test.skipIf(process.platform === 'win32')(
   'closes cleanly after the sample cluster fails to start',
   async () => {
     stubMissingTempDir()
-    const opening = expect(engine.contexts.open(sampleEntry.id)).rejects.toThrow(/not-there/)
+    const opening = expect(engine.contexts.open(sampleEntry.id)).rejects.toThrow(/nonexistent/)
     await expect(engine.close()).resolves.toBeUndefined()
     await opening
     await expect(engine.close()).resolves.toBeUndefined()

@@ -56,7 +56,7 @@ import { createTerminals } from '#main/features/terminals/index.ts'
 import { createTransfers } from '#main/features/transfers/index.ts'
 import { createUsage } from '#main/features/usage/index.ts'
 import { createWrites } from '#main/features/writes/create.ts'
-import { createImpactHandlers as impactHandlers } from '#main/features/writes/impact.ts'
+import { createImpactHandlers } from '#main/features/writes/impact.ts'
 import { withPlanNamespaces } from '#main/features/writes/planSources.ts'
 import { readManifests } from '#main/features/writes/text/folders.ts'
 import type { Writes } from '#main/features/writes/types.ts'
@@ -152,7 +152,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       ...objects.handlers,
       ...writeServices.handlers,
       ...createViewHandlers(services, traces, streams.openPort),
-      ...createImpactHandlers(services, writeServices.writes),
+      ...createPlanImpactHandlers(services, writeServices.writes),
       ...streams.handlers,
       ...snapshotHandlers(snapshots, home),
       ...settingsHandlers(settings, {
@@ -327,12 +327,12 @@ function createViewHandlers(deps: Services, traces: Traces, openPort: Forwards['
 }
 
 /** Predicts what planned writes would do to the rest of the cluster. */
-function createImpactHandlers(deps: Services, writes: Writes) {
+function createPlanImpactHandlers(deps: Services, writes: Writes) {
   const getPlanDeps = (planned: PlannedChanges): typeof deps => ({
     ...deps,
     sourcesFor: (context, sources) => deps.sourcesFor(context, withPlanNamespaces(sources, planned)),
   })
-  return impactHandlers(writes, [
+  return createImpactHandlers(writes, [
     createAdmissionImpact(deps),
     (planned, notify) => watchAccessImpact(getPlanDeps(planned), planned, notify),
     (planned, notify) => watchNetworkImpact(getPlanDeps(planned), planned, notify),

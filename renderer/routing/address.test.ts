@@ -7,7 +7,7 @@ import { defaultLogDisplay, defaultLogFilter, defaultLogOptions } from './logPar
 const arn = 'arn:aws:eks:eu-central-1:1234:cluster/shop#/home/me/.kube/config'
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
-describe('round-trips through formatAddress and parseAddress', () => {
+describe('formatAddress and parseAddress', () => {
   // Released names: the views `fleet`, `scratchpad` and `whatif` are Clusters, Playground and Trace. `place` and
   // `scratch` hold a view's parameters, `question` an admission query and `looks` the log display options.
   const addresses: readonly Address[] = [
@@ -167,12 +167,12 @@ describe('round-trips through formatAddress and parseAddress', () => {
       tab: 'summary',
     },
   ]
-  it.each(addresses.map(address => [formatAddress(address), address] as const))('%s', (text, address) => {
+  it.each(addresses.map(address => [formatAddress(address), address] as const))('round-trips %s', (text, address) => {
     expect(parseAddress(text)).toEqual(address)
   })
 })
 
-describe('rejects invalid addresses', () => {
+describe('parseAddress', () => {
   it.each([
     '#/x',
     '#/c/',
@@ -185,7 +185,7 @@ describe('rejects invalid addresses', () => {
     '#/c/a/logs?kind=/v1/pods&ns=shop',
     '#/c/a/whatif/x',
     '#/c/%E0%A4%A',
-  ])('%s', text => expect(parseAddress(text)).toBeNull())
+  ])('rejects %s', text => expect(parseAddress(text)).toBeNull())
 })
 
 it.each(['-1', 'x', '1e9', '99999999', ''])('ignores the invalid row %j', text => {
@@ -209,10 +209,10 @@ describe('withoutSecrets', () => {
     `#/c/dev/audit?draft=${secret}`,
     `#/c/dev/scratchpad?scratch=policy&text=${secret}`,
     `#/c/dev/scratchpad?object=yaml&yaml=${secret}`,
-    `#/c/dev/nowhere?yaml=${secret}`,
+    `#/c/dev/unknown-view?yaml=${secret}`,
   ])('removes the Secret from %s', text => expect(withoutSecrets(text)).not.toContain('hunter2'))
 
-  it.each(['#/c/dev/whatif?object=yaml&yaml=kind%3A+Pod', '#/c/dev/l/core/v1/pods?q=yaml', '#/nowhere'])(
+  it.each(['#/c/dev/whatif?object=yaml&yaml=kind%3A+Pod', '#/c/dev/l/core/v1/pods?q=yaml', '#/unknown-view'])(
     'leaves %s unchanged',
     text => expect(withoutSecrets(text)).toBe(text),
   )

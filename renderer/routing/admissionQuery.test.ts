@@ -8,23 +8,23 @@ const queryWithText = (text: string) => ({
 const parse = (query: string) => parseAdmissionQuery(new URLSearchParams(query))
 
 it.each([
-  ['kind: Secret\nstringData: {a: hunter2}', 'a Secret'],
-  ['{"apiVersion":"v1",\n"kind": "Secret","data":{"a":"aHVudGVyMg=="}}', 'a Secret in JSON'],
-  ['{"kind":"Secret","stringData":{"a":"hunter2"}}', 'a Secret on one line'],
-  ['- kind: SecretList\n  items: [hunter2]', 'a SecretList'],
-  ['{"apiVersion":"v1","kind":"Secret","stringData":{"a":"hunter2"}}', 'a Secret in compact JSON'],
-  ['{apiVersion: v1, kind: Secret, stringData: {a: hunter2}}', 'a Secret in flow style'],
-  ['? kind\n: Secret\ndata: {a: hunter2}', 'a Secret with an explicit key'],
-  ['kind: !!str Secret\ndata: {a: hunter2}', 'a Secret with a tag'],
-  ["'kind': 'Secret'\ndata: {a: hunter2}", 'a Secret in quotes'],
-  ['kind:\n  Secret\ndata: {a: hunter2}', 'a Secret on the next line'],
-  ['x: &k Secret\nkind: *k\ndata: {a: hunter2}', 'a Secret that uses an anchor'],
-  ['"kin\\x64": "\\u0053ecret"\ndata: {a: hunter2}', 'a Secret with escape sequences'],
-  ['kind: "Sec\\\n  ret"\ndata: {a: hunter2}', 'a Secret over two lines'],
-  ['apiVersion: v1\nstringData: {a: hunter2}', 'a Secret without a kind'],
-  ['{"kind":"TokenRequest","status":{"token":"hunter2"}}', 'a token'],
-  [`kind: ConfigMap\ndata: {a: ${'hunter2 '.repeat(4000)}}`, 'an oversized manifest'],
-])('%# keeps %2$s out of the URL and restores it from memory', text => {
+  ['a Secret', 'kind: Secret\nstringData: {a: hunter2}'],
+  ['a Secret in JSON', '{"apiVersion":"v1",\n"kind": "Secret","data":{"a":"aHVudGVyMg=="}}'],
+  ['a Secret on one line', '{"kind":"Secret","stringData":{"a":"hunter2"}}'],
+  ['a SecretList', '- kind: SecretList\n  items: [hunter2]'],
+  ['a Secret in compact JSON', '{"apiVersion":"v1","kind":"Secret","stringData":{"a":"hunter2"}}'],
+  ['a Secret in flow style', '{apiVersion: v1, kind: Secret, stringData: {a: hunter2}}'],
+  ['a Secret with an explicit key', '? kind\n: Secret\ndata: {a: hunter2}'],
+  ['a Secret with a tag', 'kind: !!str Secret\ndata: {a: hunter2}'],
+  ['a Secret in quotes', "'kind': 'Secret'\ndata: {a: hunter2}"],
+  ['a Secret on the next line', 'kind:\n  Secret\ndata: {a: hunter2}'],
+  ['a Secret that uses an anchor', 'x: &k Secret\nkind: *k\ndata: {a: hunter2}'],
+  ['a Secret with escape sequences', '"kin\\x64": "\\u0053ecret"\ndata: {a: hunter2}'],
+  ['a Secret over two lines', 'kind: "Sec\\\n  ret"\ndata: {a: hunter2}'],
+  ['a Secret without a kind', 'apiVersion: v1\nstringData: {a: hunter2}'],
+  ['a token', '{"kind":"TokenRequest","status":{"token":"hunter2"}}'],
+  ['an oversized manifest', `kind: ConfigMap\ndata: {a: ${'hunter2 '.repeat(4000)}}`],
+])('keeps %s out of the URL and restores it from memory', (_label, text) => {
   const query = formatAdmissionQuery(queryWithText(text))
   expect(query).not.toMatch(/hunter2|aHVudGVyMg/)
   expect(parse(query)).toEqual(queryWithText(text))
@@ -56,7 +56,7 @@ it.each(['?op=update', '?op=patch'])('round-trips %s', query => {
   expect(formatAdmissionQuery(parse(query))).toBe(query)
 })
 
-it.each(['?kind=pods', '?kind=a/b', '?kind=a/b/c/d', '?op=fly&webhooks=maybe', '?kind=//'])(
+it.each(['?kind=pods', '?kind=a/b', '?kind=a/b/c/d', '?op=invalid&webhooks=invalid', '?kind=//'])(
   'ignores the invalid parameters in %s',
   query => expect(parse(query)).toEqual(defaultAdmissionQuery),
 )

@@ -11,7 +11,7 @@ const pod = 'kind=/v1/pods&ns=shop&name=web-0'
 
 it('ignores invalid parameters', () => {
   const bad =
-    'tail=-1&since=0&around=1000&level=loud&time=soon&column=&findPattern=1&field=is:only&field=like:a:b&field=is:%25E0:x&container=&follow=yes'
+    'tail=-1&since=0&around=1000&level=invalid&time=invalid&column=&findPattern=1&field=is:status&field=like:a:b&field=is:%25E0:x&container=&follow=yes'
   expect(parseLogParams(new URLSearchParams(`${pod}&${bad}`))).toEqual({
     target: {
       type: 'object',
@@ -20,7 +20,7 @@ it('ignores invalid parameters', () => {
     options: defaultLogOptions,
     filter: {
       ...defaultLogFilter,
-      fields: [{ key: 'only', how: 'is', value: '' }],
+      fields: [{ key: 'status', how: 'is', value: '' }],
     },
     // `looks` is the released name of the display options.
     looks: { ...defaultLogDisplay, search: { ...defaultLogDisplay.search, isPattern: true } },

@@ -81,8 +81,7 @@ export function formatLogParams({ target, options, filter, looks: display }: Log
     case: filter.isCaseSensitive,
     invert: filter.isInverted,
     level: filter.levels,
-    field: filter.fields.map(({ key, how: operator, value }) =>
-      [operator, encodePart(key), encodePart(value)].join(':'),
+    field: filter.fields.map(field => [field.how, encodePart(field.key), encodePart(field.value)].join(':'),
     ),
     around: filter.around > 0 && String(filter.around),
     time: display.time !== defaultLogDisplay.time && display.time,

@@ -145,7 +145,7 @@ export const routes = {
   explorer: contextRoute('explorer', {
     path: 'api',
     parse: query => ({ place: parseExplorerParams(query) }),
-    format: ({ place: params }) => formatExplorerParams(params),
+    format: address => formatExplorerParams(address.place),
   }),
   compare: contextRoute('compare', {
     parse: query => ({ compare: parseCompareParams(query) }),
@@ -161,8 +161,8 @@ export const routes = {
       const params = parseLogParams(query)
       return params && { place: params }
     },
-    format: ({ place: params }) => formatLogParams(params),
-    key: ({ place: params }) => logTargetKey(params.target),
+    format: address => formatLogParams(address.place),
+    key: address => logTargetKey(address.place.target),
   }),
   list: contextRoute('list', {
     path: 'l',

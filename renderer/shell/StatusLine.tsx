@@ -52,7 +52,7 @@ function ContextMode({ context }: ContextProps) {
 function DockCounts() {
   const terminals = countActiveTerminals(useTerminals())
   const forwards = countActiveForwards(useForwards())
-  const unreadCount = useDock(({ unread: keys }) => keys.size)
+  const unreadCount = useDock(state => state.unread.size)
   const isOpen = useDock(state => state.isOpen)
   return (
     <>

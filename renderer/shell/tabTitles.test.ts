@@ -6,7 +6,7 @@ import { getGroupIfAmbiguous, getListDetail, getTraceDetail } from './tabTitles.
 it.each([
   [[], [], ''],
   [['shop'], [], 'shop'],
-  [['shop', 'till'], [], '2 namespaces'],
+  [['shop', 'payments'], [], '2 namespaces'],
   [[], ['prod', 'stage'], '3 contexts'],
   [['shop'], ['prod'], 'shop, 2 contexts'],
 ])('describes namespaces %j and merged contexts %j as “%s”', (namespaces, merged, detail) => {

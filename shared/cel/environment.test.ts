@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { evaluateOn, evaluateToString, plainEnvironment } from '#test/support/cel.ts'
 import { types } from './check/types.ts'
 
-const object = { replicas: 7, name: 'web', list: [3, 1, 2], nothing: null }
+const object = { replicas: 7, name: 'web', list: [3, 1, 2], nullField: null }
 
 // An expected value that starts with "!" is an error message.
 describe('values and errors', () => {
@@ -36,7 +36,7 @@ describe('values and errors', () => {
     ],
     ["timestamp('2026-01-02T03:04:05+02:00').getHours()", '1'],
     ["string(timestamp('2026-01-02T03:04:05+02:00'))", '2026-01-02T03:04:05+02:00'],
-  ])('%s', (source, expected) => {
+  ])('evaluates %s', (source, expected) => {
     expect(evaluateToString(source, object)).toBe(expected)
   })
 

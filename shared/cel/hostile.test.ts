@@ -24,13 +24,13 @@ describe('hostile expressions', () => {
     ['a long path', `a${'.b'.repeat(45_000)}`, 'max recursion depth exceeded'],
     ['exponentially expanding macros', `optional.of(1)${'.optMap(x, x)'.repeat(60)}`, 'nodes'],
     ['invalid characters', '@'.repeat(90_000), 'more errors were truncated'],
-    ['nothing but operators', '& '.repeat(45_000), 'token recognition error'],
+    ['operators without operands', '& '.repeat(45_000), 'token recognition error'],
     [
       'thousands of undeclared names',
       Array.from({ length: 9000 }, (_, index) => `a${index}`).join('||'),
       'more errors were truncated',
     ],
-    ['a pattern of many states', "'a'.matches('((a{1,100}){1,100}){1,100}')", 'invalid matches argument'],
+    ['a regex with too many states', "'a'.matches('((a{1,100}){1,100}){1,100}')", 'invalid matches argument'],
   ])('rejects %s', (_, source, part) => {
     const { message } = plainEnvironment().compile(source)
     expect(message.includes(part), message.slice(0, 200)).toBe(true)
@@ -39,17 +39,17 @@ describe('hostile expressions', () => {
   it.each([
     ['nested macros', nested(12, inner => `object.list.all(x, ${inner})`, 'true'), 'cost limit exceeded'],
     [
-      'lists that double',
+      'exponential list growth',
       nested(40, inner => `[${inner}].map(l, l + l)[0]`, '[1,2,3]'),
       'exceeds the Gatehouse limit',
     ],
     [
-      'strings that double',
+      'exponential string growth',
       nested(40, inner => `[${inner}].map(l, l + l)[0]`, "'abcdefghij'"),
       'cost limit exceeded',
     ],
     [
-      'comparing large lists over and over',
+      'repeated comparisons of large lists',
       'object.list.all(x, object.list == object.list)',
       'cost limit exceeded',
     ],

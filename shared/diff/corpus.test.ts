@@ -40,7 +40,7 @@ describe.skipIf(!hasCorpus)('Argo CD corpus', () => {
     const rows = diffLines(compare(crd, changed))
     const comparedAt = performance.now()
     console.log(
-      `a definition of 1.4 MB: ${lines.length} lines: print ${Math.round(printedAt - startedAt)} ms, compare ${Math.round(comparedAt - printedAt)} ms`,
+      `1.4 MB CRD: ${lines.length} lines: print ${Math.round(printedAt - startedAt)} ms, compare ${Math.round(comparedAt - printedAt)} ms`,
     )
     expect(parse(printYaml(crd))).toEqual(crd)
     expect(foldUnchanged(rows).filter(segment => segment.type === 'rows')).toHaveLength(1)

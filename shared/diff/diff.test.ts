@@ -152,7 +152,7 @@ const summarizeChanges = (before: unknown, after: unknown, options = {}): readon
 describe('types and missing fields', () => {
   const cases: readonly [string, unknown, unknown, readonly string[]][] = [
     ['a number differs from a numeric string', { a: 1 }, { a: '1' }, ['changed a']],
-    ['the string no is not false', { a: 'no' }, { a: false }, ['changed a']],
+    ['the string "no" is not false', { a: 'no' }, { a: false }, ['changed a']],
     ['null is not absent', { a: null }, {}, ['removed a']],
     ['null is not the empty string', { a: null }, { a: '' }, ['changed a']],
     ['an empty list is not an empty map', { a: [] }, { a: {} }, ['changed a']],

@@ -9,7 +9,7 @@ const pod = {
   spec: {
     containers: [
       { name: 'web', image: 'a' },
-      { name: 'side', image: 'b' },
+      { name: 'sidecar', image: 'b' },
     ],
     ports: [1, 2],
   },
@@ -19,14 +19,14 @@ it.each([
   ['metadata.annotations["a/b"]', { ...pod, metadata: { name: 'web', annotations: { c: '2' } } }],
   [
     'spec.containers[name=web].image',
-    { ...pod, spec: { ...pod.spec, containers: [{ name: 'web' }, { name: 'side', image: 'b' }] } },
+    { ...pod, spec: { ...pod.spec, containers: [{ name: 'web' }, { name: 'sidecar', image: 'b' }] } },
   ],
   [
     'spec.containers[*].image',
-    { ...pod, spec: { ...pod.spec, containers: [{ name: 'web' }, { name: 'side' }] } },
+    { ...pod, spec: { ...pod.spec, containers: [{ name: 'web' }, { name: 'sidecar' }] } },
   ],
   [
-    'spec.containers[name="side"]',
+    'spec.containers[name="sidecar"]',
     { ...pod, spec: { ...pod.spec, containers: [{ name: 'web', image: 'a' }] } },
   ],
   ['spec.*', { metadata: pod.metadata }],
@@ -58,13 +58,13 @@ it('leaves the value unchanged if the path does not match', () => {
 it('accepts every path that a diff reports', () => {
   const createObject = (to: number) => ({
     ports: [
-      { port: 80, to },
-      { port: 80, protocol: 'UDP', to },
+      { port: 80, targetPort: to },
+      { port: 80, protocol: 'UDP', targetPort: to },
     ],
-    env: [{ name: 'a, "b"]', to }],
+    env: [{ name: 'a, "b"]', value: to }],
     'a/b': to,
   })
   const paths = listChanges(compare(createObject(1), createObject(2))).map(({ path }) => formatPath(path))
-  expect(paths).toContain('ports[port=80,protocol=TCP].to')
+  expect(paths).toContain('ports[port=80,protocol=TCP].targetPort')
   expect(withoutIgnored(createObject(1), paths)).toEqual(withoutIgnored(createObject(2), paths))
 })

@@ -45,8 +45,8 @@ describe('codec', () => {
     ['invalid JSON', '{'],
     ['a number', '4'],
     ['null', 'null'],
-    ['a part without its predecessors', JSON.stringify({ part: 1, of: 2, message: 1, text: 'x' })],
-    ['a part beyond the end', JSON.stringify({ part: 0, of: 0, message: 1, text: 'x' })],
+    ['a part without its predecessors', JSON.stringify({ part: 1, total: 2, messageId: 1, text: 'x' })],
+    ['a part beyond the end', JSON.stringify({ part: 0, total: 0, messageId: 1, text: 'x' })],
   ])('rejects %s', (_name, frame) => {
     expect(() => new FrameDecoder().push(frame)).toThrow()
   })

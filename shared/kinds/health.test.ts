@@ -10,7 +10,7 @@ const groups: Record<string, string> = {
   StatefulSet: 'apps/',
   Job: 'batch/',
   Certificate: 'example.com/',
-  Thing: 'example.com/',
+  Widget: 'example.com/',
   EndpointSlice: 'discovery.k8s.io/',
 }
 
@@ -55,19 +55,19 @@ describe('health', () => {
       null,
     ],
     [
-      'a daemon set',
+      'a DaemonSet',
       object('DaemonSet', status({ desiredNumberScheduled: 2, numberReady: 2, updatedNumberScheduled: 2 })),
       '2/2',
       'good',
     ],
     [
-      'a daemon set whose ready pods are all old',
+      'a DaemonSet whose ready pods are all old',
       object('DaemonSet', status({ observedGeneration: 2, desiredNumberScheduled: 2, numberReady: 2 })),
       '2/2, 0 updated',
       'warning',
     ],
-    ['a stateful set with a stalled rollout', rollingStatefulSet(0), '3/3, 1 updated', 'warning'],
-    ['a stateful set rolled out up to its partition', rollingStatefulSet(2), '3/3', 'good'],
+    ['a StatefulSet with a stalled rollout', rollingStatefulSet(0), '3/3, 1 updated', 'warning'],
+    ['a StatefulSet rolled out up to its partition', rollingStatefulSet(2), '3/3', 'good'],
     [
       'a pod without a node',
       object(
@@ -150,7 +150,7 @@ describe('health', () => {
       'Expired',
       'bad',
     ],
-    ['a kind without a status', object('Thing', {}), '', null],
+    ['a kind without a status', object('Widget', {}), '', null],
     [
       'a terminating object',
       object('Pod', status({ phase: 'Running' }), { deletionTimestamp: '2026-01-01T00:00:00Z' }),
@@ -163,9 +163,9 @@ describe('health', () => {
       'Unknown',
       'unknown',
     ],
-  ])('evaluates %s', (_name, subject, state, tone) => {
+  ])('evaluates %s', (_name, subject, label, tone) => {
     const health = healthOf(subject)
-    expect([healthLabel(health), healthTone(health.state)]).toEqual([state, tone])
+    expect([healthLabel(health), healthTone(health.state)]).toEqual([label, tone])
   })
 })
 
@@ -186,7 +186,7 @@ it.each([
   ['autoscaling', 'HorizontalPodAutoscaler', 'ScalingActive', 'False', 'bad'],
   ['example.com', 'Widget', 'Progressing', 'False', null],
   ['example.com', 'Widget', 'Overheated', 'True', null],
-])('condition of %s %s: %s=%s is %s', (group, kind, type, value, tone) => {
+])('gives the %s %s condition %s=%s the tone %s', (group, kind, type, value, tone) => {
   expect(conditionTone({ group, kind }, type, value)).toBe(tone)
 })
 

@@ -123,7 +123,7 @@ it.each<[status: unknown, expected: string, fields?: object]>([
   [{ state: 'ConfigError' }, 'degraded ConfigError'],
   [{ phase: 'NotReady' }, 'degraded NotReady'],
   [{ phase: 'Hibernated' }, 'suspended Hibernated'],
-  [{ phase: 'Sideways' }, 'unknown Sideways'],
+  [{ phase: 'Custom' }, 'unknown Custom'],
   [{ phase: 'Running', backupStatus: 'Disabled' }, 'healthy Running'],
   [{ phase: 'Running', history: [{ phase: 'Failed' }] }, 'healthy Running'],
   [{ readyReplicas: 2 }, 'progressing 2/3', { spec: { replicas: 3 } }],
@@ -132,7 +132,7 @@ it.each<[status: unknown, expected: string, fields?: object]>([
   [{ readyReplicas: 0 }, 'null 0/0', { spec: { replicas: 0 } }],
   [{ zones: [conditions('Accepted=True'), conditions('Accepted=False:NoRoom')] }, 'degraded NoRoom'],
 ])('an unknown kind with status %j is %s', (status, expected, fields = {}) =>
-  check('unseen.example.com/Thing', status, expected, fields),
+  check('example.com/Widget', status, expected, fields),
 )
 
 const application = 'argoproj.io/Application'
@@ -180,7 +180,7 @@ describe('health message', () => {
   const lastTransitionTime = '2026-01-01T00:00:00Z'
   const healthWithReady = (status: string) =>
     healthOf(
-      object('example.com/Thing', {
+      object('example.com/Widget', {
         status: { conditions: [{ type: 'Ready', status, message: 'x'.repeat(9000), lastTransitionTime }] },
       }),
     )
@@ -236,7 +236,7 @@ it('never throws on malformed objects', () => {
   }
   const types = [
     ...Object.keys(registry),
-    'example.com/Thing',
+    'example.com/Widget',
     'cluster.x-k8s.io/Machine',
     'gloo.solo.io/Upstream',
     'wgpolicyk8s.io/PolicyReport',

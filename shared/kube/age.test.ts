@@ -77,6 +77,6 @@ test.each([
   ['1mi', null],
   ['x', null],
   ['', null],
-])('quantity %j is %s', (text, value) => {
+])('parses the quantity %j as %s', (text, value) => {
   expect(quantityNumber(text)).toBe(value)
 })

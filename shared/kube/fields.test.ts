@@ -15,11 +15,11 @@ const entry = (manager: string, fieldsV1: unknown, extra: Record<string, unknown
 
 const object: KubeObject = {
   apiVersion: 'v1',
-  kind: 'Thing',
+  kind: 'Widget',
   metadata: {
     name: 'x',
     finalizers: ['keep', 'other'],
-    labels: { 'a/b': '1', free: '2' },
+    labels: { 'a/b': '1', unowned: '2' },
     managedFields: [
       entry('kubectl', {
         'f:metadata': { 'f:labels': { '.': {}, 'f:a/b': {} }, 'f:finalizers': { '.': {}, 'v:"keep"': {} } },
@@ -34,7 +34,7 @@ const object: KubeObject = {
         {
           subresource: 'scale',
           operation: 'Apply',
-          time: 'never',
+          time: 'invalid',
         },
       ),
     ] as never,
@@ -54,13 +54,13 @@ const managers = (...path: (string | number)[]) =>
 describe('ownership', () => {
   it.each([
     ['a label', ['metadata', 'labels', 'a/b'], ['kubectl']],
-    ['an unowned label', ['metadata', 'labels', 'free'], []],
+    ['an unowned label', ['metadata', 'labels', 'unowned'], []],
     ['a set item', ['metadata', 'finalizers', 0], ['kubectl']],
     ['an unowned set item', ['metadata', 'finalizers', 1], []],
     ['a field of a keyed list item', ['spec', 'ports', 1, 'name'], ['kubectl', 'scaler']],
     ['an unowned list item', ['spec', 'ports', 0, 'port'], []],
     ['a field inside an atomic list', ['spec', 'rules', 0, 'verbs', 0], ['kubectl']],
-    ['a nonexistent path', ['spec', 'nothing', 3], []],
+    ['a nonexistent path', ['spec', 'missing', 3], []],
   ] as const)('finds the owners of %s', (_name, path, expected) => {
     expect(managers(...path)).toEqual(expected)
   })

@@ -11,6 +11,6 @@ test.each([
   ['', '', null],
   ['True', '', null],
   ['2', '', null],
-] as const)('ready %j of desired %j: %j', (ready, desired, expected) => {
+] as const)('isAllReady(%j, %j) returns %j', (ready, desired, expected) => {
   expect(isAllReady(ready, desired)).toBe(expected)
 })

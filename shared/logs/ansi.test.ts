@@ -22,10 +22,10 @@ describe('strips escape sequences', () => {
     ['private modes', `${esc}[?1049ha${esc}[?25l${esc}[?2004hb`, 'ab'],
     ['an unterminated CSI', `a${esc}[`, 'a'],
     ['a lone ESC', `a${esc}`, 'a'],
-    ['keeps the content of an unterminated string', `a${esc}]0;hidden`, 'a0;hidden'],
+    ['an unterminated string, whose content is kept', `a${esc}]0;hidden`, 'a0;hidden'],
     ['NUL bytes', 'a\u0000b', 'a\ufffdb'],
     ['plain text', 'plain\ttext', 'plain\ttext'],
-  ])('%s', (_name, raw, text) => expect(parseAnsiLine(raw).text).toBe(text))
+  ])('handles %s', (_name, raw, text) => expect(parseAnsiLine(raw).text).toBe(text))
 
   it('drops an unterminated string in a truncated line', () =>
     expect(parseAnsiLine(`a${esc}]0;hidden`, true).text).toBe('a'))
@@ -47,7 +47,7 @@ describe('overwrites like a terminal', () => {
     ['multiple trailing carriage returns', 'text\r\r', 'text'],
     ['backspaces', 'abc\b\bX', 'aXc'],
     ['surrogate pairs', '😀😀\rx', 'x😀'],
-  ])('%s', (_name, raw, text) => expect(parseAnsiLine(raw).text).toBe(text))
+  ])('handles %s', (_name, raw, text) => expect(parseAnsiLine(raw).text).toBe(text))
 
   it('handles many carriage returns and very long lines', () => {
     expect(parseAnsiLine(`${'ab\r'.repeat(100_000)}c`).text).toBe('cb')
@@ -55,7 +55,7 @@ describe('overwrites like a terminal', () => {
   })
 })
 
-describe('long lines', () => {
+describe('erase sequences', () => {
   it('handles interleaved erases and writes', () => {
     expect(parseAnsiLine(`abcdef\b\b${esc}[1K\rxy${esc}[1Kz`).text).toBe('  z ef')
     expect(parseAnsiLine(`abcdef${esc}[1K\rx${esc}[1K${esc}[1Ky\b\b${esc}[1Kq`).text).toBe('qy')
@@ -64,9 +64,9 @@ describe('long lines', () => {
 
 describe('converts styles to spans', () => {
   it.each([
-    ['a basic color', `${esc}[31mred${esc}[0m plain`, 'red plain', [{ length: 3, color: 1 }]],
+    ['applies a basic color', `${esc}[31mred${esc}[0m plain`, 'red plain', [{ length: 3, color: 1 }]],
     [
-      'bright, background, weights',
+      'applies bright colors, backgrounds and font styles',
       `a${esc}[1;3;4;92;41mb${esc}[22;23;24mc`,
       'abc',
       [
@@ -75,9 +75,9 @@ describe('converts styles to spans', () => {
         { length: 1, color: 10, background: 1 },
       ],
     ],
-    ['an empty parameter is a reset', `${esc}[2mdim${esc}[m!`, 'dim!', [{ length: 3, isDim: true }]],
+    ['treats an empty parameter as a reset', `${esc}[2mdim${esc}[m!`, 'dim!', [{ length: 3, isDim: true }]],
     [
-      '256 colors',
+      'maps 256-color codes to ANSI colors',
       `${esc}[38;5;196mx${esc}[48;5;21my`,
       'xy',
       [
@@ -85,14 +85,14 @@ describe('converts styles to spans', () => {
         { length: 1, color: 9, background: 4 },
       ],
     ],
-    ['RGB colors', `${esc}[38;2;250;5;5mx`, 'x', [{ length: 1, color: 9 }]],
-    ['RGB colors with colons', `${esc}[38:2::250:5:5mx`, 'x', [{ length: 1, color: 9 }]],
+    ['maps RGB codes to ANSI colors', `${esc}[38;2;250;5;5mx`, 'x', [{ length: 1, color: 9 }]],
+    ['accepts colons in RGB codes', `${esc}[38:2::250:5:5mx`, 'x', [{ length: 1, color: 9 }]],
     ['applies codes that follow a color', `${esc}[38;5;1;1mx`, 'x', [{ length: 1, color: 1, isBold: true }]],
-    ['inverse', `${esc}[7mx`, 'x', [{ length: 1, color: 0, background: 7 }]],
+    ['swaps the colors of inverse text', `${esc}[7mx`, 'x', [{ length: 1, color: 0, background: 7 }]],
     ['ignores private sequences', `${esc}[>4;2mx`, 'x', []],
     ['ignores an invalid color', `${esc}[38;5;999mx`, 'x', []],
     [
-      'overwriting replaces the style',
+      'replaces the style of overwritten text',
       `${esc}[31mabc\r${esc}[0mx`,
       'xbc',
       [{ length: 1 }, { length: 2, color: 1 }],

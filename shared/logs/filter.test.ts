@@ -52,7 +52,7 @@ describe('text filters', () => {
 
 describe('JSON fields', () => {
   const line =
-    '{"msg":"x","http":{"status":500,"path":"/Cart"},"a.b":1,"list":[1,{"c":2}],"none":null,"deep":{"er":{}}}'
+    '{"msg":"x","http":{"status":500,"path":"/Cart"},"a.b":1,"list":[1,{"c":2}],"none":null,"nested":{"empty":{}}}'
 
   it('flattens nested keys with dots', () => {
     expect(jsonFields(line)).toEqual({
@@ -62,11 +62,11 @@ describe('JSON fields', () => {
       'a.b': '1',
       list: '[1,{"c":2}]',
       none: 'null',
-      'deep.er': '{}',
+      'nested.empty': '{}',
     })
   })
 
-  it.each(['no json', '[1]', '{"a":1', '"a"', '{}x', ''])('returns null for %j', text =>
+  it.each(['not JSON', '[1]', '{"a":1', '"a"', '{}x', ''])('returns null for %j', text =>
     expect(jsonFields(text)).toBeNull(),
   )
 
@@ -97,13 +97,13 @@ describe('JSON fields', () => {
     [{ key: 'http.status', how: 'is', value: '50' }, false],
     [{ key: 'http.path', how: 'contains', value: 'cart' }, true],
     [{ key: 'a.b', how: 'exists', value: '' }, true],
-    [{ key: 'gone', how: 'exists', value: '' }, false],
-    [{ key: 'gone', how: 'differs', value: 'x' }, true],
+    [{ key: 'missing', how: 'exists', value: '' }, false],
+    [{ key: 'missing', how: 'differs', value: 'x' }, true],
     [{ key: 'msg', how: 'differs', value: 'x' }, false],
     [{ key: 'toString', how: 'exists', value: '' }, false],
-  ])('%j: %s', (term, expected) => {
+  ])('evaluates the field condition %j as %s', (term, expected) => {
     expect(matches({ fields: [term] }, line)).toBe(expected)
-    expect(matches({ fields: [term] }, 'no json')).toBe(term.how === 'differs')
+    expect(matches({ fields: [term] }, 'not JSON')).toBe(term.how === 'differs')
   })
 })
 

@@ -8,12 +8,12 @@ it.each([
   ['time=2026-01-01T00:00:00Z level=WARN msg="slow"', 'warn'],
   ['ts=1 caller=x lvl=eror msg=x', 'error'],
   ['severity="critical" x', 'fatal'],
-  ['{"level":"debug","msg":"ERROR is no level here"}', 'debug'],
+  ['{"level":"debug","msg":"ERROR in the message is ignored"}', 'debug'],
   ['{"msg":"x","severity":"WARNING"}', 'warn'],
   ['{"time":1,"level":50,"msg":"bunyan and pino"}', 'error'],
   ['{"level":35}', 'info'],
   ['{"level":3}', null],
-  ['{"log.level":"error","message":"as ECS has it"}', 'error'],
+  ['{"log.level":"error","message":"ECS format"}', 'error'],
   ['{"request":{"level":"error"},"level":"info"}', 'info'],
   ['{"msg":"a \\"level\\":\\"error\\" inside","level":"info"}', 'info'],
   ['{"msg":"\\\\","level":"error"}', 'error'],
@@ -30,11 +30,11 @@ it.each([
   ['Error: cannot connect', 'error'],
   ['INFO and later an ERROR', 'info'],
   ['GET /error/INFO.html 200', null],
-  ['an information that is none', null],
+  ['see the docs for more information', null],
   ['terrors and errors', null],
   ['\tat com.example.Main(Main.java:1)', null],
   ['', null],
-])('%s is %s', (text, level) => expect(detectLevel(text)).toBe(level))
+])('detects the level of %j as %s', (text, level) => expect(detectLevel(text)).toBe(level))
 
 it('scans only a bounded prefix of the line', () => {
   const prefix = `{"a":"${'x'.repeat(20_000)}"`

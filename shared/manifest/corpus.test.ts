@@ -134,8 +134,8 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
         for (const { index, value } of parseManifest(text).documents) {
           const after = structuredClone(value)
           const leaf = pick(
-            listFields(after).filter(({ parent, key, path: position }) => {
-              const range = findPathRange(text, index, position)
+            listFields(after).filter(({ parent, key, path: fieldPath }) => {
+              const range = findPathRange(text, index, fieldPath)
               const isScalar = parent[key] !== null && typeof parent[key] !== 'object'
               return isScalar && range !== null && !text.slice(range.from, range.to).includes('\n')
             }),
@@ -163,7 +163,7 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
           const after = structuredClone(value)
           const fields = listFields(after)
           if (fields.length === 0) continue
-          const { parent, key, path: position } = pick(fields)
+          const { parent, key, path: fieldPath } = pick(fields)
           mutate(
             parent,
             key,
@@ -172,8 +172,8 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
           )
           const changed = applyEdits(text, computeEdits(text, index, after))
           const parsed = parseManifest(changed).documents[index]?.value
-          const expected = position.length === 0 ? after : normalizeEmptyStrings(after)
-          expect(compare(normalizeEmptyStrings(parsed), expected).type, `${name} ${position.join('.')}`).toBe(
+          const expected = fieldPath.length === 0 ? after : normalizeEmptyStrings(after)
+          expect(compare(normalizeEmptyStrings(parsed), expected).type, `${name} ${fieldPath.join('.')}`).toBe(
             'same',
           )
           if (text.includes('\r\n')) expect(changed, name).not.toMatch(/[^\r]\n/)
@@ -199,13 +199,13 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
     const text = file?.text ?? ''
     const parseStart = performance.now()
     const { documents, problems } = parseManifest(text)
-    const parsed = performance.now()
+    const parseEnd = performance.now()
     const after = structuredClone(documents[0]?.value) as { spec: { scope: string } }
     after.spec.scope = 'Cluster'
     const editStart = performance.now()
     const edits = computeEdits(text, 0, after)
     const editEnd = performance.now()
-    console.log(`figure manifest.huge.parse ${Math.round(parsed - parseStart)} ms must <2000`)
+    console.log(`figure manifest.huge.parse ${Math.round(parseEnd - parseStart)} ms must <2000`)
     console.log(`figure manifest.huge.edit ${Math.round(editEnd - editStart)} ms must <2000`)
     expect(problems).toEqual([])
     expect(edits).toHaveLength(1)

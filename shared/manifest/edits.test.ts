@@ -27,7 +27,7 @@ const set =
 
 it.each([
   // Formatting is preserved.
-  ['a: 1 # why\nb: "no"\n', 'a', 2, 'a: 2 # why\nb: "no"\n'],
+  ['a: 1 # comment\nb: "no"\n', 'a', 2, 'a: 2 # comment\nb: "no"\n'],
   ["a: 'x'\nb: 0644\n", 'a', 'no', "a: 'no'\nb: 0644\n"],
   ['a: x\n', 'a', 'no', 'a: "no"\n'],
   ['a: 0644\n', 'a', 256, 'a: 0400\n'],
@@ -48,7 +48,7 @@ it.each([
   ['a:\nb: 1\n', 'a', 'x', 'a: x\nb: 1\n'],
   // Adding and removing fields.
   ['a: 1\n# about b\nb: 2\n', 'b', undefined, 'a: 1\n# about b\n'],
-  ['a: 1\nb:\n  c: 2\n  # of b\nd: 3\n', 'b', undefined, 'a: 1\nd: 3\n'],
+  ['a: 1\nb:\n  c: 2\n  # about b\nd: 3\n', 'b', undefined, 'a: 1\nd: 3\n'],
   ['a: 1', 'b', 2, 'a: 1\nb: 2'],
   ['a: {}\n', 'a.b', 'yes', 'a:\n  b: "yes"\n'],
   ['a:\n  b: 1\n', 'a.b', undefined, 'a: {}\n'],
@@ -60,7 +60,7 @@ it.each([
   ['{\n  a: 1, # one\n  b: 2,\n}\n', 'a', undefined, '{\n  b: 2,\n}\n'],
   // List items.
   ['- name: a\n  v: 1\n- name: b\n', '0.name', undefined, '- v: 1\n- name: b\n'],
-  ['- name: a\n  # of v\n  v: 1\n', '0.name', undefined, '-\n  # of v\n  v: 1\n'],
+  ['- name: a\n  # about v\n  v: 1\n', '0.name', undefined, '-\n  # about v\n  v: 1\n'],
   [
     '- name: a\n  v: 1 # one\n- name: b\n  v: 2\n',
     '0.name',
@@ -90,7 +90,7 @@ it.each([
   // Line endings.
   ['a: 1\r\nb: |\r\n  x\r\n', 'b', 'x\ny\n', 'a: 1\r\nb: |\r\n  x\r\n  y\r\n'],
   ['a: 1\r\n', 'c', 2, 'a: 1\r\nc: 2\r\n'],
-] as const)('%j with %s = %j', (text, path, newValue, expected) => {
+] as const)('edits %j in place to set %s to %j', (text, path, newValue, expected) => {
   expect(edit(text, set(path, newValue))).toBe(expected)
 })
 
@@ -99,9 +99,9 @@ it('preserves all digits of a 64-bit integer', () => {
 })
 
 it('moves comments with reordered items', () => {
-  const text = 'x:\n- name: a # first\n# of b\n- name: b\n  v: 1\n'
+  const text = 'x:\n- name: a # first\n# about b\n- name: b\n  v: 1\n'
   expect(edit(text, (value: MutableDocument) => void (value.x as unknown[]).reverse())).toBe(
-    'x:\n# of b\n- name: b\n  v: 1\n- name: a # first\n',
+    'x:\n# about b\n- name: b\n  v: 1\n- name: a # first\n',
   )
 })
 
@@ -128,5 +128,5 @@ it('finds the position of a path', () => {
   const text = 'a: &x\n  b:\n  - c: 1 # one\n  - c: 2\nd:\n  <<: *x\n  "e f": {g: h}\n'
   expect(findPathRange(text, 0, ['a', 'b', 1, 'c'])).toMatchObject({ line: 4, column: 5 })
   expect(findPathRange(text, 0, ['d', 'b', 0])).toMatchObject({ line: 3 })
-  expect(findPathRange(text, 0, ['d', 'nothing'])).toBeNull()
+  expect(findPathRange(text, 0, ['d', 'missing'])).toBeNull()
 })

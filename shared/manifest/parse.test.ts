@@ -105,7 +105,7 @@ it.each([
   ['{a: 1}\n{a: 2}', 'error', 2, 1, /kubectl would ignore/],
   ['- a', 'error', 1, 1, /found a list/],
   ['a: 1\n...\nb: 2', 'error', 3, 1, /kubectl would ignore/],
-] as const)('%j: %s in line %i, column %i', (text, severity, line, column, message) => {
+] as const)('reports %j with severity %s at line %i, column %i', (text, severity, line, column, message) => {
   expect(getProblems(`${text}\n`)).toContainEqual(
     expect.objectContaining({ severity, line, column, message: expect.stringMatching(message) }),
   )
@@ -118,7 +118,7 @@ it.each([
   ['annotations: {list: [a]}', 'error', /annotation list must be a string, not a list/],
   ['annotations: {foo: x, bar: }', 'note', /annotation bar has no value/],
   ['labels: {"": x}', 'error', /label key must not be empty/],
-] as const)('metadata with %j: %s', (fields, severity, message) => {
+] as const)('reports the metadata %j with severity %s', (fields, severity, message) => {
   expect(getProblems(`${head}  ${fields}\n`)).toContainEqual(
     expect.objectContaining({ severity, message: expect.stringMatching(message) }),
   )

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import { schemaProblems } from './schemaProblems.ts'
 
 const schema = {
-  root: 'Thing',
+  root: 'Widget',
   schemas: {
-    Thing: {
+    Widget: {
       type: 'object',
       required: ['spec'],
       properties: {
@@ -23,22 +23,22 @@ const schema = {
         policy: { type: 'string', enum: ['Always', 'Never'] },
         port: { 'x-kubernetes-int-or-string': true },
         cpu: { oneOf: [{ type: 'string' }, { type: 'number' }] },
-        isOn: { type: 'boolean' },
+        enabled: { type: 'boolean' },
         list: { type: 'array', maxItems: 2, items: { $ref: '#/components/schemas/Spec' } },
         labels: { type: 'object', additionalProperties: { type: 'string' } },
         data: { type: 'string', format: 'byte' },
-        free: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+        extra: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
       },
     },
   },
 }
 
 const validateSpec = (spec: string) =>
-  schemaProblems(`apiVersion: a/v1\nkind: Thing\nspec:\n  name: a\n${spec}`, 0, schema)
+  schemaProblems(`apiVersion: a/v1\nkind: Widget\nspec:\n  name: a\n${spec}`, 0, schema)
 
 it.each([
-  '  replicas: 3\n  policy: Never\n  port: 80\n  cpu: 1\n  isOn: yes\n  list: [{name: b}]\n  labels: {a: b}\n',
-  '  port: http\n  cpu: 100m\n  free: {x: {y: 1}}\n  data: aGk=\n',
+  '  replicas: 3\n  policy: Never\n  port: 80\n  cpu: 1\n  enabled: yes\n  list: [{name: b}]\n  labels: {a: b}\n',
+  '  port: http\n  cpu: 100m\n  extra: {x: {y: 1}}\n  data: aGk=\n',
   '  replicas: ~\n  list:\n',
 ])('accepts %j', spec => expect(validateSpec(spec)).toEqual([]))
 
@@ -73,7 +73,7 @@ it('offers fixes for misspelled fields and enum values', () => {
 })
 
 it('skips required fields in a partial document', () => {
-  const text = 'apiVersion: a/v1\nkind: Thing\nspec:\n  list: [{}]\n  replica: 1\n'
+  const text = 'apiVersion: a/v1\nkind: Widget\nspec:\n  list: [{}]\n  replica: 1\n'
   expect(schemaProblems(text, 0, schema, { isPartial: true }).map(({ message }) => message)).toEqual([
     'Unknown field replica. Did you mean replicas?',
   ])

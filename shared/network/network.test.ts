@@ -115,7 +115,7 @@ describe('ClusterNetworkPolicy', () => {
       'allowed',
     ],
     [
-      'a tie is unknown',
+      'a priority tie gives an unknown verdict',
       [clusterPolicy('x', 'Admin', 1, fromAll('Deny')), clusterPolicy('y', 'Admin', 1, fromAll('Accept'))],
       'unknown',
     ],
@@ -299,10 +299,10 @@ it.each([
     'either a selector or an ipBlock',
   ],
   [{ egress: [{ ports: [{ targetPort: 80 }] }] }, 'a port has no field "targetPort"'],
-])('returns an unknown verdict for the malformed policy %j', (spec, field) => {
-  const objects = [policy('a/odd', spec)]
+])('returns an unknown verdict for the malformed policy %j', (spec, message) => {
+  const objects = [policy('a/malformed', spec)]
   expect(checkReachability(objects).verdict).toBe('unknown')
-  expect(createModel(objects).policies[0]?.problems).toEqual([expect.stringContaining(field)])
+  expect(createModel(objects).policies[0]?.problems).toEqual([expect.stringContaining(message)])
 })
 
 it('resolves the second address of a dual-stack Service', () => {

@@ -25,15 +25,15 @@ test('defaults to Name and Age columns', () => {
   expect(printer.cells(object)).toEqual(['nightly', '2026-01-02T03:04:05Z'])
 })
 
-test('printer columns convert as the API server does', () => {
+test('converts column values as the API server does', () => {
   const printer = createPrinter([
     { name: 'Size', type: 'integer', jsonPath: '.spec.size' },
     { name: 'Paused', type: 'boolean', jsonPath: '.spec.paused' },
     { name: 'Tags', type: 'string', jsonPath: '.spec.tags' },
     { name: 'Ready', type: 'string', jsonPath: '.status.conditions[?(@.type=="Ready")].status', priority: 1 },
-    { name: 'Wrong', type: 'integer', jsonPath: '.spec.hosts' },
-    { name: 'Absent', type: 'string', jsonPath: '.spec.none.at.all' },
-    { name: 'Unreadable', type: 'string', jsonPath: '.spec[' },
+    { name: 'WrongType', type: 'integer', jsonPath: '.spec.hosts' },
+    { name: 'Missing', type: 'string', jsonPath: '.spec.missing.nested.field' },
+    { name: 'InvalidPath', type: 'string', jsonPath: '.spec[' },
   ])
   expect(printer.cells(object)).toEqual(['nightly', 3, false, '{"x":1}', 'False', null, null, null])
   expect(printer.columns.at(4)).toEqual({ name: 'Ready', type: 'string', description: '', priority: 1 })
@@ -44,7 +44,7 @@ test('prints empty cells for a malformed object', () => {
   expect(defaultPrinter().cells(malformed)).toEqual([null, null])
 })
 
-describe('paths', () => {
+describe('JSONPath', () => {
   test.each([
     ['.spec.hosts[0]', 'a'],
     ['.spec.hosts[-1]', 'b'],
@@ -58,7 +58,7 @@ describe('paths', () => {
     ['.status.conditions[?(@.type!="Ready")].status', 'True'],
     ['.status.conditions[?(@.reason)].status', undefined],
     ['.spec.constructor', undefined],
-  ])('%s', (text, value) => {
+  ])('resolves %s to %j', (text, value) => {
     const path = parseJsonPath(text)
     expect(path).not.toBeNull()
     expect(findFirst(path!, object)).toBe(value)

@@ -10,7 +10,7 @@ it.each([
   ['Guaranteed', { containers: [{ resources: { requests: cpuAndMemory, limits: cpuAndMemory } }] }],
   ['Burstable', { containers: [{ resources: { requests: cpuAndMemory, limits: cpuAndMemory } }, {}] }],
   ['Guaranteed', { resources: { requests: cpuAndMemory, limits: cpuAndMemory }, containers: [{}] }],
-  ['BestEffort', { containers: 'odd' }],
-])('a Pod is %s for %j', (qosClass, spec) => {
+  ['BestEffort', { containers: 'not-a-list' }],
+])('returns %s for the Pod spec %j', (qosClass, spec) => {
   expect(qualityOfService({ spec })).toBe(qosClass)
 })

@@ -31,12 +31,12 @@ it('collects the rules of nested aggregated roles and reports their source', () 
   const model = new AccessModel([
     aggregated('edit', {}, { to: 'view' }),
     aggregated('view', {}, { to: 'edit' }),
-    role('part', rules(['get'], ['pods']), { to: 'view' }),
+    role('pod-access', rules(['get'], ['pods']), { to: 'view' }),
     binding('edit', 'shop', ada),
   ])
   expect(model.whoCan(accessRequest('get', 'pods', 'shop'))).toMatchObject([
     { name: 'system:masters' },
-    { name: 'ada', grants: [{ role: { name: 'edit' }, aggregatedFrom: 'part' }] },
+    { name: 'ada', grants: [{ role: { name: 'edit' }, aggregatedFrom: 'pod-access' }] },
   ])
   expect(model.whoCan(accessRequest('get', 'pods'))).toHaveLength(1)
   expect(model.whoCan(accessRequest('get', 'pods'), true)).toHaveLength(2)
@@ -63,7 +63,7 @@ it('lists added and removed permissions, including aggregated ones', () => {
     binding('all', '', { kind: 'Group', name: 'system:authenticated' }),
   ]
   const withPart = (verbs: string[]) =>
-    new AccessModel([...common, role('part', rules(verbs, ['pods']), { to: 'view' })], true)
+    new AccessModel([...common, role('pod-access', rules(verbs, ['pods']), { to: 'view' })], true)
   const only = (verb: string) => [{ ref: { namespace: 'shop' }, rules: [{ rule: { verbs: [verb] } }] }]
   expect(diffPermissions(withPart(['get', 'list']), withPart(['delete']))).toMatchObject([
     { subject: ada, gained: only('delete'), lost: only('list') },
@@ -96,7 +96,7 @@ it('flags malformed rules, anonymous grants, and roles and accounts known to be 
   const model = new AccessModel([
     role('open', { rules: [{ verbs: 'get' }] }),
     binding('open', '', { kind: 'User', name: 'system:anonymous' }),
-    binding('gone', 'shop', { kind: 'ServiceAccount', name: 'robot' }),
+    binding('missing-role', 'shop', { kind: 'ServiceAccount', name: 'robot' }),
   ])
   const checks = (isKnown: boolean) =>
     findBindingProblems(model, {
@@ -128,7 +128,7 @@ it.each([
 ])('reports a malformed %s and grants no access', (field, content) => {
   const model = new AccessModel([
     role('r', content),
-    role('part', rules(['get'], ['pods'])),
+    role('pod-access', rules(['get'], ['pods'])),
     binding('r', '', ada),
   ])
   expect(model.malformed).toMatchObject([{ ref: { name: 'r' }, field }])
@@ -173,7 +173,7 @@ describe('escalation to one of several administrators', () => {
     ],
     ['bind', undefined, ['bind', `clusterroles${rbac}`, '', 'all'], ['create', `clusterrolebindings${rbac}`]],
     ['impersonate', '/system:masters', ['impersonate', 'groups'], ['impersonate', 'serviceaccounts', 'shop']],
-  ])('finds the step %s', (rule, target, ...requests) => {
+  ])('finds an escalation through the %s rule', (rule, target, ...requests) => {
     const grants = requests.flatMap(item => createMinimalGrant(ada, accessRequest(...item)))
     const paths = findEscalationPaths(new AccessModel([...admins, ...grants]), { pods, tokens: [] })
     const steps = paths.find(({ subject }) => subject.name === 'ada')?.steps

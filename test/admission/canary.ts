@@ -81,7 +81,7 @@ function createCanaries(kind: Kind, name: string): readonly KubeObject[] {
 function probe(server: ApiServer, kind: Kind, namespace: string): Promise<ApiServerResponse> {
   const { resource, kind: targetKind } = targets[kind]
   return server.call('POST', toApiPath({ group: '', version: 'v1', resource, namespace }), {
-    body: { apiVersion: 'v1', kind: targetKind, metadata: { name: 'asked', namespace } },
+    body: { apiVersion: 'v1', kind: targetKind, metadata: { name: 'probe', namespace } },
     query: { dryRun: 'All' },
   })
 }

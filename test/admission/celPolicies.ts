@@ -64,20 +64,22 @@ export function buildCelPolicies(expressions: readonly PolicyExpression[]): read
   const rule = { operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'] }
   return [...Map.groupBy(expressions, ({ policy }) => policy)].flatMap(([name, members]) => [
     {
-      ...{ apiVersion, kind: 'ValidatingAdmissionPolicy', metadata: { name } },
+      apiVersion,
+      kind: 'ValidatingAdmissionPolicy',
+      metadata: { name },
       spec: {
         matchConstraints: { resourceRules: [rule], objectSelector: { matchLabels: { cel: name } } },
         validations: members.map(({ expression }, index) => ({
-          ...{
-            expression: toValidation(expression),
-            message: `#${index} has no text`,
-            messageExpression: toMessageExpression(expression, index),
-          },
+          expression: toValidation(expression),
+          message: `#${index} has no text`,
+          messageExpression: toMessageExpression(expression, index),
         })),
       },
     },
     {
-      ...{ apiVersion, kind: 'ValidatingAdmissionPolicyBinding', metadata: { name } },
+      apiVersion,
+      kind: 'ValidatingAdmissionPolicyBinding',
+      metadata: { name },
       spec: { policyName: name, validationActions: ['Warn'] },
     },
   ])

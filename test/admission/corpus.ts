@@ -62,7 +62,7 @@ export function toCreateRequest(
   )
   const body = isNamespaced ? ({ ...object, metadata: { ...metadata, namespace } } as KubeObject) : object
   return {
-    ...{ id, operation: 'create', group, version, resource, object: body, dryRun: true },
+    id, operation: 'create', group, version, resource, object: body, dryRun: true,
     ...(isNamespaced ? { namespace } : {}),
     expect: { outcome: 'allowed' },
   }

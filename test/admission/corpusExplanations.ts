@@ -32,7 +32,7 @@ export function checkExplanations(
   for (const entry of configured) {
     const objects = withRelatedObjects(entry, configured)
     const cluster = createRecordedCluster({
-      ...{ base, objects: [...namespaces, ...objects], documents: {}, now: 0 },
+      base, objects: [...namespaces, ...objects], documents: {}, now: 0,
       webhookResponse: () => null,
     })
     const compiled = new CompiledPolicies()
@@ -54,7 +54,7 @@ export function checkExplanations(
           !isExempt(info)
         )
           unexplained.push(
-            `${entry.id}: nothing is said of ${operation} ${info.version} ${info.resource}: ${trace.steps.map(({ reason }) => reason).join(' ')}`,
+            `${entry.id}: no admission step for ${operation} ${info.version} ${info.resource}: ${trace.steps.map(({ reason }) => reason).join(' ')}`,
           )
       }
   }
@@ -107,7 +107,7 @@ function withRelatedObjects(
   const generatedBinding: KubeObject = {
     apiVersion: object.apiVersion,
     kind: `${kind}Binding`,
-    metadata: { name: 'made' },
+    metadata: { name: 'generated' },
     spec: { policyName: name, validationActions: ['Deny'] },
   }
   return [object, ...(bindings.length > 0 ? bindings : [generatedBinding])]
@@ -115,7 +115,7 @@ function withRelatedObjects(
 
 const withName = (object: KubeObject): KubeObject => ({
   ...object,
-  metadata: { ...fieldsOf(object.metadata), name: textOf(fieldsOf(object.metadata).name) || 'nameless' },
+  metadata: { ...fieldsOf(object.metadata), name: textOf(fieldsOf(object.metadata).name) || 'unnamed' },
 })
 
 interface RequestTarget {
@@ -172,7 +172,7 @@ const fakeResource = (
   resource: string,
 ): ResourceInfo => ({
   ...template,
-  ...{ group, version: version.replace('*', 'v1'), resource, kind: 'Unserved' },
+  group, version: version.replace('*', 'v1'), resource, kind: 'Unserved',
 })
 
 function expandOperations(operations: unknown): readonly RequestTarget['operation'][] {
@@ -189,7 +189,7 @@ function sampleObjects(info: ResourceInfo, corpus: readonly CorpusObject[]): rea
     ({ object }) =>
       object.kind === info.kind && splitApiVersion(textOf(object.apiVersion)).group === info.group,
   )
-  const bare = { apiVersion, kind: info.kind, metadata: { name: 'bare' } }
+  const bare = { apiVersion, kind: info.kind, metadata: { name: 'minimal' } }
   return [
     null,
     bare,
@@ -206,7 +206,7 @@ function buildRequest(
   const skeleton: JsonObject = {
     apiVersion: group === '' ? version : `${group}/${version}`,
     kind,
-    metadata: { name: 'bare' },
+    metadata: { name: 'minimal' },
   }
   const object = content ?? skeleton
   const name = textOf(fieldsOf(object.metadata).name)

@@ -39,7 +39,7 @@ export function customObjects(crds: readonly KubeObject[]): readonly CorpusObjec
       const apiVersion = `${textOf(group)}/${textOf(name)}`
       return generateBodies(fieldsOf(schema).openAPIV3Schema, storage === true).map((content, index) => ({
         id: `${apiVersion} ${kind}#${index}`,
-        object: { apiVersion, kind, metadata: { name: 'made' }, ...content } as KubeObject,
+        object: { apiVersion, kind, metadata: { name: 'generated' }, ...content } as KubeObject,
       }))
     })
   })
@@ -110,5 +110,5 @@ function corruptTypes(value: unknown, counter = { count: 0 }): unknown {
       Object.entries(value).map(([name, inner]) => [name, corruptTypes(inner, counter)]),
     )
   if (counter.count % 3 !== 0) return value
-  return typeof value === 'string' ? 7 : 'bent'
+  return typeof value === 'string' ? 7 : 'wrong-type'
 }

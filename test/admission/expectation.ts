@@ -21,6 +21,8 @@ export interface ObservedCall {
   readonly request: Readonly<Record<string, unknown>>
 }
 
+const maxCauseMismatches = 9
+
 const isDropped = ({ code, reason }: Observed): boolean => code === 0 && reason === ''
 
 const isFailedWebhookCall = ({ code, message }: Observed): boolean =>
@@ -40,10 +42,9 @@ export function differences(expected: Expectation, actual: Observed): readonly s
     ...Object.entries(expected.audit ?? {}).flatMap(([prefix, part]) =>
       auditDifferences(prefix, part, actual.audit),
     ),
-    ...findMismatches(expected.causes, actual.causes, 'causes').slice(
-      0,
-      expected.causes === undefined ? 0 : 9,
-    ),
+    ...(expected.causes === undefined
+      ? []
+      : findMismatches(expected.causes, actual.causes, 'causes').slice(0, maxCauseMismatches)),
     ...(expected.object === undefined ? [] : findMismatches(expected.object, actual.object, 'object')),
     ...(expected.calls === undefined ? [] : callDifferences(expected.calls, actual.calls)),
   ]
@@ -58,8 +59,8 @@ function outcomeDifferences({ outcome, code }: Expectation, actual: Observed): r
     dropped: isDropped(actual),
     rejected: actual.code >= 400,
   }[outcome]
-  if (!isAsExpected) return [`${outcome} is expected, but: ${summary}`]
-  return code === undefined || code === actual.code ? [] : [`code ${code} is expected, but: ${summary}`]
+  if (!isAsExpected) return [`expected ${outcome}, got: ${summary}`]
+  return code === undefined || code === actual.code ? [] : [`expected code ${code}, got: ${summary}`]
 }
 
 function textDifferences(expected: Expectation, { message, reason }: Observed): readonly string[] {
@@ -78,19 +79,19 @@ function textDifferences(expected: Expectation, { message, reason }: Observed): 
 function warningDifferences(expected: Expectation, { warnings }: Observed): readonly string[] {
   const mismatches = (expected.warnings ?? [])
     .filter(part => !warnings.some(warning => warning.includes(part)))
-    .map(part => `no warning has “${part}”: ${JSON.stringify(warnings)}`)
+    .map(part => `no warning contains “${part}”: ${JSON.stringify(warnings)}`)
   const count = expected.warningCount
   return count === undefined || count === warnings.length
     ? mismatches
-    : [...mismatches, `${count} warnings are expected, not ${warnings.length}: ${JSON.stringify(warnings)}`]
+    : [...mismatches, `expected ${count} warnings, got ${warnings.length}: ${JSON.stringify(warnings)}`]
 }
 
 function auditDifferences(prefix: string, part: string, actual: Observed['audit']): readonly string[] {
   const values = Object.entries(actual).flatMap(([key, value]) => (key.startsWith(prefix) ? [value] : []))
-  if (part === '<absent>') return values.length === 0 ? [] : [`audit ${prefix} is there: ${values[0]}`]
+  if (part === '<absent>') return values.length === 0 ? [] : [`unexpected audit annotation ${prefix}: ${values[0]}`]
   return values.some(value => value.includes(part))
     ? []
-    : [`audit ${prefix} has no “${part}”: ${JSON.stringify(actual)}`]
+    : [`audit annotation ${prefix} does not contain “${part}”: ${JSON.stringify(actual)}`]
 }
 
 function callDifferences(
@@ -99,7 +100,7 @@ function callDifferences(
 ): readonly string[] {
   const names = expected.map(call => (typeof call === 'string' ? call : String(call.hook)))
   const called = actual.map(({ hook }) => hook)
-  if (names.join() !== called.join()) return [`called [${called}], not [${names}]`]
+  if (names.join() !== called.join()) return [`expected calls to [${names}], got [${called}]`]
   return expected.flatMap((call, index) => {
     if (typeof call === 'string') return []
     const { hook, ...parts } = call

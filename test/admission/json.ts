@@ -33,7 +33,7 @@ export function findMismatches(expected: unknown, actual: unknown, path = ''): r
   if (expected === '<present>') return actual === undefined ? [`${path}: should be present`] : []
   if (Array.isArray(expected)) {
     if (!Array.isArray(actual) || actual.length !== expected.length)
-      return [`${path}: ${JSON.stringify(actual)} is no list of ${expected.length}`]
+      return [`${path}: ${JSON.stringify(actual)} is not a list of length ${expected.length}`]
     return expected.flatMap((item, index) => findMismatches(item, actual[index], `${path}[${index}]`))
   }
   if (isFields(expected)) {
@@ -42,5 +42,5 @@ export function findMismatches(expected: unknown, actual: unknown, path = ''): r
       findMismatches(value, actual[key], `${path}.${key}`),
     )
   }
-  return expected === actual ? [] : [`${path}: ${JSON.stringify(actual)}, not ${JSON.stringify(expected)}`]
+  return expected === actual ? [] : [`${path}: expected ${JSON.stringify(expected)}, got ${JSON.stringify(actual)}`]
 }

@@ -48,9 +48,9 @@ export function isIgnoredNotFound({ request }: RecordedRequest, { status }: Trac
 
 /** Known reasons take precedence over a 404 code. Source: apimachinery, api/errors/errors.go. */
 const otherReasons: ReadonlySet<string> = new Set([
-  ...['Unauthorized', 'Forbidden', 'AlreadyExists', 'Conflict', 'Gone', 'Invalid', 'ServerTimeout'],
-  ...['Timeout', 'TooManyRequests', 'BadRequest', 'MethodNotAllowed', 'NotAcceptable'],
-  ...['RequestEntityTooLarge', 'UnsupportedMediaType', 'InternalError', 'Expired', 'ServiceUnavailable'],
+  'Unauthorized', 'Forbidden', 'AlreadyExists', 'Conflict', 'Gone', 'Invalid', 'ServerTimeout',
+  'Timeout', 'TooManyRequests', 'BadRequest', 'MethodNotAllowed', 'NotAcceptable',
+  'RequestEntityTooLarge', 'UnsupportedMediaType', 'InternalError', 'Expired', 'ServiceUnavailable',
 ])
 
 /**
@@ -84,7 +84,7 @@ function createCluster(
 ): ClusterState {
   const { objects, documents, at: now } = recorded
   const cluster: ClusterState = createRecordedCluster({
-    ...{ base, objects, documents, now },
+    base, objects, documents, now,
     webhookResponse: call => {
       const url = webhookUrl(cluster, call)
       const hook = url.split('/').at(-1) ?? ''

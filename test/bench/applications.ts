@@ -59,7 +59,11 @@ function application(name: string, isFailing: boolean): readonly KubeObject[] {
     targetRef: { kind: 'Pod', name: pod.metadata.name },
   }))
   return [
-    ...[deployment, set, make('apps/v1', 'ReplicaSet', '-old', deployment, workload(0, 0)), service, ...pods],
+    deployment,
+    set,
+    make('apps/v1', 'ReplicaSet', '-old', deployment, workload(0, 0)),
+    service,
+    ...pods,
     make('discovery.k8s.io/v1', 'EndpointSlice', '-x', service, { addressType: 'IPv4', endpoints }),
     ...['ConfigMap', 'Secret', 'ServiceAccount'].map(kind => make('v1', kind, '', null, {})),
   ]

@@ -61,7 +61,7 @@ const kinds = Number(values.kinds)
 const proxy: Server = kinds > 0 ? createDiscoveryProxy() : createTcpProxy()
 proxy.listen(0, '127.0.0.1', () => {
   const address = proxy.address()
-  if (typeof address !== 'object' || address === null) throw new Error('the forwarder has no port')
+  if (typeof address !== 'object' || address === null) throw new Error('the proxy is not listening on a port')
   console.log(JSON.stringify({ server: `http://127.0.0.1:${address.port}` }))
 })
 

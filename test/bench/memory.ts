@@ -100,8 +100,8 @@ function measureNaive(
     createInterface({ input: child.stdout }).once('line', line => {
       const result = JSON.parse(line) as { count: number; rss: number; live: number }
       if (result.count === count) resolve(result)
-      else reject(new Error(`the usual design read ${result.count} pods of ${count}`))
+      else reject(new Error(`the naive client read ${result.count} of ${count} pods`))
     })
-    child.once('close', code => reject(new Error(`the usual design ended with ${code}`)))
+    child.once('close', code => reject(new Error(`the naive client exited with code ${code}`)))
   })
 }

@@ -40,7 +40,7 @@ export async function serveNaiveUi(server: string): Promise<NaiveUiServer> {
   })
   await new Promise<void>(resolve => host.listen(0, '127.0.0.1', resolve))
   const address = host.address()
-  if (typeof address !== 'object' || address === null) throw new Error('the page has no port')
+  if (typeof address !== 'object' || address === null) throw new Error('the server is not listening on a port')
   return {
     url: `http://127.0.0.1:${address.port}/`,
     stop: () => {

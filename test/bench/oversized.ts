@@ -12,7 +12,7 @@ import { configMap, manifests, regoRules, releases, snapshots } from './oversize
 import { withFolder } from './product.ts'
 
 function reportRejection(id: string, { cpuSeconds, peakMb, output }: Cost, message: RegExp): void {
-  if (!message.test(output)) throw new Error(`${id} was not refused with ${message}: ${output.slice(-1000)}`)
+  if (!message.test(output)) throw new Error(`${id} was not rejected with ${message}: ${output.slice(-1000)}`)
   report(`oversized.${id}.cpu`, cpuSeconds, 's', '3')
   report(`oversized.${id}.memory`, peakMb, 'MB', '400')
 }

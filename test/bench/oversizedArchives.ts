@@ -64,19 +64,19 @@ const tgz = async (thousands: number): Promise<Buffer> => repeat(gzipSync(await 
 const copies = (count: number, type: string, content: Buffer): Record<string, Buffer> =>
   numbered(count, index => [`${index}.${type}`, content])
 
-const files = /more than 500,000 files/
+const tooManyFiles = /more than 500,000 files/
 const bytes = /more than 16 GB/
 
 export const archives: Readonly<
   Record<string, readonly [write: (file: string) => Promise<void>, message: RegExp]>
 > = {
-  'tar-files': [fileWriter(async () => repeat(await tarBlock(), 501)), files],
-  'tgz-files': [fileWriter(() => tgz(501)), files],
-  'pax-tgz-files': [fileWriter(async () => repeat(gzipSync(await paxBlock()), 501)), files],
-  'zip-files': [fileWriter(() => repeatedZip(500_001)), files],
-  'tgz-in-zip-files': [fileWriter(async () => createZip(copies(101, 'tgz', await tgz(5)))), files],
-  'unnamed-tgz-in-tar-files': [fileWriter(async () => createTar({ inner: await tgz(501) })), files],
-  'zip-in-tar-files': [fileWriter(() => createTar(copies(11, 'zip', repeatedZip(50_000)))), files],
+  'tar-files': [fileWriter(async () => repeat(await tarBlock(), 501)), tooManyFiles],
+  'tgz-files': [fileWriter(() => tgz(501)), tooManyFiles],
+  'pax-tgz-files': [fileWriter(async () => repeat(gzipSync(await paxBlock()), 501)), tooManyFiles],
+  'zip-files': [fileWriter(() => repeatedZip(500_001)), tooManyFiles],
+  'tgz-in-zip-files': [fileWriter(async () => createZip(copies(101, 'tgz', await tgz(5)))), tooManyFiles],
+  'unnamed-tgz-in-tar-files': [fileWriter(async () => createTar({ inner: await tgz(501) })), tooManyFiles],
+  'zip-in-tar-files': [fileWriter(() => createTar(copies(11, 'zip', repeatedZip(50_000)))), tooManyFiles],
   'tgz-declared-bytes': [fileWriter(async () => gzipSync(await tarHeader(17 * gigabyte))), bytes],
   'tar-declared-bytes': [sparseFileWriter(() => tarHeader(17 * gigabyte, 'a.yaml')), bytes],
   'tgz-stored-bytes': [sparseFileWriter(() => tgz(1)), bytes],

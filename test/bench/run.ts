@@ -97,7 +97,7 @@ const { values } = parseArgs({
 const selected = values.only === '' ? Object.keys(benches) : values.only.split(',')
 const unknown = selected.filter(name => !Object.hasOwn(benches, name))
 if (unknown.length > 0) {
-  console.error(`There is no benchmark ${unknown.join(', ')}; there are ${Object.keys(benches).join(', ')}.`)
+  console.error(`Unknown benchmark: ${unknown.join(', ')}. Available: ${Object.keys(benches).join(', ')}.`)
   process.exit(2)
 }
 const runs = Number(values.runs)

@@ -68,15 +68,9 @@ const objects: readonly KubeObject[] = [
 ]
 
 const resources: readonly ResourceInfo[] = generate(150, n => ({
-  ...{
-    group: n === 0 ? '' : `g${n % 12}.example.com`,
-    version: 'v1',
-    singular: '',
-    shortNames: [],
-    categories: [],
-  },
-  ...{ resource: n === 0 ? 'configmaps' : `things${n}`, kind: n === 0 ? 'ConfigMap' : `Thing${n}` },
-  ...{ namespaced: true, verbs: [], preferred: true, subresources: [] },
+  group: n === 0 ? '' : `g${n % 12}.example.com`, version: 'v1', singular: '', shortNames: [], categories: [],
+  resource: n === 0 ? 'configmaps' : `things${n}`, kind: n === 0 ? 'ConfigMap' : `Thing${n}`,
+  namespaced: true, verbs: [], preferred: true, subresources: [],
 }))
 
 const validations = (object: string, n: number): readonly object[] => [
@@ -172,7 +166,7 @@ function createCluster(items: readonly KubeObject[]): ClusterState {
 }
 
 const request: TraceRequest = {
-  ...{ operation: 'CREATE', verb: 'create', subresource: '', namespace: 'shop', name: 'a' },
+  operation: 'CREATE', verb: 'create', subresource: '', namespace: 'shop', name: 'a',
   resource: { group: '', version: 'v1', resource: 'configmaps' },
   kind: { group: '', version: 'v1', kind: 'ConfigMap' },
   object: {

@@ -15,7 +15,7 @@ const setup: readonly object[] = [
   ...namespaces.map(name => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })),
   ...Array.from({ length: 20 }, (_, index) => `policy-${index}`).flatMap(name => [
     {
-      ...{ apiVersion: admission, kind: 'ValidatingAdmissionPolicy', metadata: { name } },
+      apiVersion: admission, kind: 'ValidatingAdmissionPolicy', metadata: { name },
       spec: {
         matchConstraints: {
           resourceRules: [
@@ -26,7 +26,7 @@ const setup: readonly object[] = [
       },
     },
     {
-      ...{ apiVersion: admission, kind: 'ValidatingAdmissionPolicyBinding', metadata: { name } },
+      apiVersion: admission, kind: 'ValidatingAdmissionPolicyBinding', metadata: { name },
       spec: { policyName: name, validationActions: ['Deny'] },
     },
   ]),
@@ -44,7 +44,7 @@ function documents(count: number): readonly object[] {
       { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { level: 'info' } },
       { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 80 }] } },
       {
-        ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata },
+        apiVersion: 'apps/v1', kind: 'Deployment', metadata,
         spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod } },
       },
     ]

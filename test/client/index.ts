@@ -111,7 +111,7 @@ export class Client {
             waiters.delete(check)
             reject(
               new Error(
-                `“${stream}” did not get there in ${timeoutMs} ms; last: ${summarize(value).slice(0, 3000)}`,
+                `Timed out after ${timeoutMs} ms waiting for stream ${stream}. Last value: ${summarize(value).slice(0, 3000)}`,
               ),
             )
           }, timeoutMs)
@@ -178,5 +178,5 @@ export function connectClient(address: string): Promise<Client> {
 /** For tables, the source status is more useful in an error than the full frame. */
 function summarize(value: unknown): string {
   const hasSources = typeof value === 'object' && value !== null && 'sources' in value
-  return JSON.stringify(hasSources ? value.sources : value) ?? 'nothing'
+  return JSON.stringify(hasSources ? value.sources : value) ?? 'undefined'
 }

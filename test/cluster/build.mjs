@@ -38,45 +38,45 @@ const programs = {
     module: folder,
     kubernetes: 'v1.36.3',
     name: 'cluster',
-    cold: '900 MB of modules, 3 GB of build cache',
+    coldBuildCost: '900 MB of modules, 3 GB of build cache',
   },
   cel: {
     module: folder,
     source: './cel',
     kubernetes: 'v1.36.3',
     name: 'cel',
-    cold: 'the same modules and cache as the cluster',
+    coldBuildCost: 'the same modules and cache as the cluster',
   },
   defaults: {
     module: folder,
     source: './defaults',
     kubernetes: 'v1.36.3',
     name: 'defaults',
-    cold: 'the same modules and cache as the cluster',
+    coldBuildCost: 'the same modules and cache as the cluster',
   },
   podsecurity: {
     module: folder,
     source: './podsecurity',
     kubernetes: 'v1.36.3',
     name: 'podsecurity',
-    cold: 'the same modules and cache as the cluster',
+    coldBuildCost: 'the same modules and cache as the cluster',
   },
   patch: {
     module: folder,
     source: './patch',
     kubernetes: 'v1.36.3',
     name: 'patch',
-    cold: 'the same modules and cache as the cluster',
+    coldBuildCost: 'the same modules and cache as the cluster',
   },
   manifest: {
     module: folder,
     source: './manifest',
     kubernetes: 'v1.36.3',
     name: 'manifest',
-    cold: 'the same modules and cache as the cluster',
+    coldBuildCost: 'the same modules and cache as the cluster',
   },
   // The oldest Kubernetes version that Gatehouse supports.
-  old: { module: join(folder, 'old'), kubernetes: 'v1.31.0', name: 'oldserver', cold: '2 GB of build cache' },
+  old: { module: join(folder, 'old'), kubernetes: 'v1.31.0', name: 'oldserver', coldBuildCost: '2 GB of build cache' },
 }
 
 // Sets the version that /version and `kubectl version` report.
@@ -155,7 +155,7 @@ function buildHash(go, { module, kubernetes }, withTests = false) {
 
 /** Go caches packages but links every time, so linked programs are cached too, one version of each. */
 function build(go, program) {
-  const { module, source = '.', kubernetes, name, cold } = program
+  const { module, source = '.', kubernetes, name, coldBuildCost } = program
   const cache = join(cacheFolder, name)
   const cached = join(cache, buildHash(go, program))
   const target = join(module, 'bin', process.platform === 'win32' ? `${name}.exe` : name)
@@ -164,7 +164,7 @@ function build(go, program) {
   mkdirSync(dirname(target), { recursive: true })
   if (existsSync(cached)) copyFileSync(cached, temporary)
   else {
-    console.error(`Building ${target} with ${go.text}. The first build takes minutes (${cold}) …`)
+    console.error(`Building ${target} with ${go.text}. The first build takes minutes (${coldBuildCost}) …`)
     const { status } = run(go, ['build', '-ldflags', linkFlags(kubernetes), '-o', temporary, source], {
       cwd: module,
     })

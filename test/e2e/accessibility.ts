@@ -43,9 +43,9 @@ const passed = new Set<number>()
 /** Expects no accessibility violations. Skips subtrees that already passed, except in soak runs. */
 export async function expectAccessible(page: Page): Promise<void> {
   if (!(await page.evaluate(() => 'axe' in window)))
-    await page.evaluate(`${axeSource};window.a11y = { verdicts: new Map(),
-      scan: ${scan}, findNewParts: ${findNewParts}, findDoubtfulContrast: ${findDoubtfulContrast} };undefined`)
-  const scope = isSoak ? '' : `a11y.findNewParts('${[...passed]}'), a11y.findDoubtfulContrast(a11y.verdicts)`
+    await page.evaluate(`${axeSource};window.a11y = { contrastCache: new Map(),
+      scan: ${scan}, findUncheckedSubtrees: ${findNewParts}, findContrastCandidates: ${findDoubtfulContrast} };undefined`)
+  const scope = isSoak ? '' : `a11y.findUncheckedSubtrees('${[...passed]}'), a11y.findContrastCandidates(a11y.contrastCache)`
   const { violations, hashes } = await page.evaluate<ScanResult>(`a11y.scan(${scope})`)
   expect(violations).toEqual([])
   for (const hash of hashes) passed.add(hash)

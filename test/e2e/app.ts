@@ -55,7 +55,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
   const { child, ended } = canReuse
     ? startInReusedProcess(args, { home, env }, findUrl)
     : startInNewProcess(args, { ...options, home, env }, findUrl)
-  void ended.then(code => url.reject(new Error(`The app ended with ${code} before it printed its address.`)))
+  void ended.then(code => url.reject(new Error(`The app exited with ${code} before it printed its URL.`)))
   let stopped: Promise<void> | undefined
   const stop = async (): Promise<void> => {
     child.kill('SIGTERM')

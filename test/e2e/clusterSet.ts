@@ -36,7 +36,7 @@ export interface ClusterSet {
 }
 
 export async function startClusterSet(specs: readonly ClusterSpec[]): Promise<ClusterSet> {
-  const folder = await mkdtemp(join(tmpdir(), 'gatehouse-fleet-'))
+  const folder = await mkdtemp(join(tmpdir(), 'gatehouse-clusters-'))
   const cleanups: (() => Promise<void>)[] = []
   const pool = new ServerPool(folder, cleanups)
   const entries: Entry[] = []
@@ -178,7 +178,7 @@ function sendError(response: ServerResponse, code: number, reason: string): void
       status: 'Failure',
       code,
       reason,
-      message: reason === 'Forbidden' ? 'pods is forbidden' : `the server answers ${code}`,
+      message: reason === 'Forbidden' ? 'pods is forbidden' : `the server responded with ${code}`,
     }),
   )
 }

@@ -39,7 +39,8 @@ function findOverlaps(): string[] {
   const boxesOf = (control: Element): Box[] => {
     const boxes = [...control.getClientRects()].map(box => intersect(box, clipOf(control.parentElement)))
     if (!boxes.some(hasArea)) return []
-    const [texts, range] = [document.createTreeWalker(control, NodeFilter.SHOW_TEXT), new Range()]
+    const texts = document.createTreeWalker(control, NodeFilter.SHOW_TEXT)
+    const range = new Range()
     while (texts.nextNode()) {
       range.selectNode(texts.currentNode)
       for (const box of range.getClientRects())
@@ -84,7 +85,8 @@ function findHorizontalScrolling(): string[] {
 }
 
 function findStrayCharacters(source: string): string[] {
-  const [pattern, found] = [new RegExp(source, 'u'), [] as string[]]
+  const pattern = new RegExp(source, 'u')
+  const found: string[] = []
   const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
   while (texts.nextNode()) {
     const { parentElement, data } = texts.currentNode as Text

@@ -26,7 +26,7 @@ export const mockEnv = { GATEHOUSE_CHROMIUM: launchOptions.executablePath ?? chr
 
 type ChildMessage =
   | { readonly type: 'ready'; readonly endpoint: string; readonly browserPid: number }
-  | { readonly type: 'answer'; readonly id: number; readonly value?: unknown; readonly error?: string }
+  | { readonly type: 'response'; readonly id: number; readonly value?: unknown; readonly error?: string }
   | ({ readonly type: 'quit' } & ExitReport)
 
 /** Starts the built main bundle on the Electron mock. */
@@ -48,7 +48,7 @@ export async function startOnMock(options: DesktopOptions = {}): Promise<Desktop
     startSecondInstance: args =>
       new Promise((resolve, reject) => {
         const second = spawnApp(home, args, options.env ?? {})
-        second.once('exit', code => (code === 0 ? resolve() : reject(new Error(`it ended with ${code}`))))
+        second.once('exit', code => (code === 0 ? resolve() : reject(new Error(`The second instance exited with code ${code}`))))
       }),
     quit: async () => {
       appProcess.evaluate('({ app }) => app.quit()', null).catch(() => undefined)
@@ -101,7 +101,7 @@ class AppProcess {
       else this.#handleResponse(message)
     })
     child.once('exit', code => {
-      const error = new Error(`the program ended with ${code}`)
+      const error = new Error(`The app exited with code ${code}`)
       ready.reject(error)
       for (const { reject } of this.#pending.values()) reject(error)
       if (code === 0) exited.resolve(report)
@@ -119,7 +119,7 @@ class AppProcess {
     })
   }
 
-  #handleResponse({ id, value, error }: Extract<ChildMessage, { readonly type: 'answer' }>): void {
+  #handleResponse({ id, value, error }: Extract<ChildMessage, { readonly type: 'response' }>): void {
     const request = this.#pending.get(id)
     this.#pending.delete(id)
     if (error === undefined) request?.resolve(value)

@@ -64,14 +64,14 @@ it('confirms subjects with access reviews and picks up new bindings', async () =
   await view.waitFor({
     result: { subjects: confirmed('team'), disagreements: [], warnings: [], isReviewing: false },
   })
-  await kubectl('create rolebinding late --role=team --group=late')
-  await view.waitFor({ result: { subjects: confirmed('late') } })
+  await kubectl('create rolebinding new-group --role=team --group=new-group')
+  await view.waitFor({ result: { subjects: confirmed('new-group') } })
   view.close()
 })
 
 it('lists a subject that can read only its own Namespace', async () => {
-  await kubectl('create role own --verb=get,list --resource=namespaces')
-  await kubectl('create rolebinding own --role=own --user=tenant')
+  await kubectl('create role namespace-reader --verb=get,list --resource=namespaces')
+  await kubectl('create rolebinding namespace-reader --role=namespace-reader --user=tenant')
   const view = queryAccess(admin, { verb: 'list,get', resource: 'namespaces', namespace: '' })
   await view.waitFor({
     result: {

@@ -179,7 +179,7 @@ describe('who-can', () => {
     reportFigure(
       'access.whoCan.wrong',
       mismatches.length,
-      `answers to ${count} questions of seed ${seed}`,
+      `results for ${count} requests with seed ${seed}`,
       '0',
     )
     expect(mismatches).toEqual([])
@@ -251,7 +251,7 @@ describe('escalation', () => {
       adminBinding('vault-admin', admin),
       ...createMinimalGrant(hop, accessRequest('create', 'pods', 'vault')),
       ...createMinimalGrant(
-        userSubject('far'),
+        userSubject('multi-step'),
         accessRequest('create', 'serviceaccounts/token', 'two', 'hop'),
       ),
     ])
@@ -277,7 +277,7 @@ describe('escalation', () => {
   )
 
   it.each([
-    ['bind', 'POST', `${rbac}/clusterrolebindings`, adminBinding('mine', { kind: 'User', name: 'bind' })],
+    ['bind', 'POST', `${rbac}/clusterrolebindings`, adminBinding('self-granted', { kind: 'User', name: 'bind' })],
     [
       'escalate',
       'PATCH',
@@ -287,14 +287,14 @@ describe('escalation', () => {
     ['token-request', 'POST', '/api/v1/namespaces/vault/serviceaccounts/admin/token', { spec: {} }],
   ])('%s: a dry run confirms the step', async (id, method, path, body) => {
     const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json'
-    const code = async (user: string) =>
+    const getStatusCode = async (user: string) =>
       (await server.call(method, path, { body, type, query: { dryRun: 'All' }, as: { user } })).code
-    expect(await code(id)).toBeLessThan(300)
-    expect(await code(`no-${id}`)).toBe(403)
+    expect(await getStatusCode(id)).toBeLessThan(300)
+    expect(await getStatusCode(`no-${id}`)).toBe(403)
   })
 
   it('finds multi-step paths and flags those that use default bindings', () => {
-    expect(stepsOf('far')).toMatchObject([
+    expect(stepsOf('multi-step')).toMatchObject([
       { rule: 'token-request', to: { name: 'hop' } },
       { rule: 'create-pod', to: admin },
     ])
@@ -347,7 +347,7 @@ it('predicts the FlowSchema and priority level of a request', async () => {
     )
     expect(code).toBe(201)
   }
-  const last = await createFlowSchema('last', 2, 'system', [
+  const markerSchema = await createFlowSchema('last', 2, 'system', [
     {
       subjects: [{ kind: 'User', user: { name: 'marker' } }],
       nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['*'] }],
@@ -356,7 +356,7 @@ it('predicts the FlowSchema and priority level of a request', async () => {
   await until(
     'the FlowSchemas',
     () => server.call('GET', '/version', { as: { user: 'marker' } }),
-    ({ flow }) => flow?.[0] === textAt(last.body, 'metadata', 'uid'),
+    ({ flow }) => flow?.[0] === textAt(markerSchema.body, 'metadata', 'uid'),
   )
   const levels = await server.list(`${api}/prioritylevelconfigurations`)
   const ordered = orderFlowSchemas(await server.list(`${api}/flowschemas`), levels)

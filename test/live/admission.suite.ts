@@ -118,10 +118,10 @@ it("reports a webhook's expired CA and ignores a same-named Service in another n
   )
   const isCheck = ({ webhook: { name } }: WebhookEntry): boolean => name === 'check.example.com'
   // The Service is reported missing only after its namespace has been listed.
-  const found = await stream.until(
+  const inventory = await stream.until(
     ({ webhooks }) => webhooks.find(isCheck)?.path.service?.state === 'missing',
   )
-  const entry = found.webhooks.find(isCheck)
+  const entry = inventory.webhooks.find(isCheck)
   expect(entry?.bundleState).toBe('expired')
   expect(entry?.bundle?.certificates).toMatchObject([{ subject: 'CN=old-ca' }])
   expect(entry?.bundle?.certificates[0]?.notAfter).toBeLessThan(Date.now())

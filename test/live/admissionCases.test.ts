@@ -81,9 +81,9 @@ describe('admission cases', () => {
       if (seen.code < 400 || request.operation === 'connect' || isDecoderError.test(id)) return []
       const predicted = simulateRequest(recording.base, recorded)
       // A transport error's text, and the denial that arrives first, vary between runs.
-      const causes = ({ causes }: Observed): string =>
+      const formatCauses = ({ causes }: Observed): string =>
         JSON.stringify(predicted.message === seen.message ? causes : causes.length)
-      return causes(predicted) === causes(seen)
+      return formatCauses(predicted) === formatCauses(seen)
         ? []
         : [`${id}: ${JSON.stringify([seen.causes, predicted.causes])}`]
     })

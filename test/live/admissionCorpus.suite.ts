@@ -93,7 +93,7 @@ describe.skipIf(!hasCorpus)('manifests from public projects', () => {
     const count = recording.requests.length
     const rejected = recording.requests.filter(({ seen }) => seen.code >= 400).length
     console.log(
-      `${rejected} of ${count} are refused by the server; of ${partiallyValidated.size} are only partially validated`,
+      `${rejected} of ${count} are rejected by the server; ${partiallyValidated.size} are only partially validated`,
     )
     reportFigure('admission.corpus.agree', `${count - mismatches.length}/${count}`, 'objects', 'all')
     expect(mismatches).toEqual([])

@@ -85,7 +85,7 @@ imagePullSecrets: [{name: registry}]
 ---
 apiVersion: v1
 kind: ServiceAccount
-metadata: {name: quiet, namespace: shop}
+metadata: {name: no-token, namespace: shop}
 automountServiceAccountToken: false
 ---
 apiVersion: scheduling.k8s.io/v1
@@ -96,7 +96,7 @@ preemptionPolicy: Never
 ---
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
-metadata: {name: usual}
+metadata: {name: normal}
 value: 10
 globalDefault: true
 ---
@@ -132,8 +132,8 @@ subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: ada}, {apiGro
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {name: lost, namespace: shop}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: gone}
+metadata: {name: dangling, namespace: shop}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: missing}
 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: bob}]
 `
 
@@ -177,24 +177,24 @@ const requests: readonly (readonly [string, JsonObject])[] = [
     'pull secrets',
     pod('shop', { serviceAccountName: 'puller', initContainers: [{ ...container, name: 'i' }] }),
   ],
-  ['no token', pod('shop', { serviceAccountName: 'quiet' })],
-  ['a missing ServiceAccount', pod('shop', { serviceAccountName: 'gone' })],
+  ['no token', pod('shop', { serviceAccountName: 'no-token' })],
+  ['a missing ServiceAccount', pod('shop', { serviceAccountName: 'missing' })],
   ['a priority class', pod('shop', { priorityClassName: 'high' })],
-  ['a missing PriorityClass', pod('shop', { priorityClassName: 'gone' })],
+  ['a missing PriorityClass', pod('shop', { priorityClassName: 'missing' })],
   ['a conflicting priority', pod('shop', { priority: 7 })],
   [
     'tolerations',
     pod('shop', { tolerations: [{ key: 'node.kubernetes.io/not-ready', operator: 'Exists' }] }),
   ],
   ['a runtime class', pod('shop', { runtimeClassName: 'fast', nodeSelector: { zone: 'a' } })],
-  ['a missing RuntimeClass', pod('shop', { runtimeClassName: 'gone' })],
+  ['a missing RuntimeClass', pod('shop', { runtimeClassName: 'missing' })],
   [
     'a nodeSelector that conflicts with the RuntimeClass',
     pod('shop', { runtimeClassName: 'fast', nodeSelector: { disk: 'slow' } }),
   ],
   ['a conflicting overhead', pod('shop', { runtimeClassName: 'fast', overhead: { cpu: '1' } })],
   ['overhead without a class', pod('shop', { overhead: { cpu: '1' } })],
-  ['a missing namespace', pod('nowhere')],
+  ['a missing namespace', pod('missing')],
   ['LimitRange defaults', pod('limited')],
   ['above a limit', pod('limited', { containers: [{ ...container, resources: { limits: { cpu: '3' } } }] })],
   ['above a quota', pod('limited', { containers: [withRequests({ cpu: '1500m' })] })],
@@ -338,10 +338,10 @@ describe('admission plugins compared with a real server', () => {
       const actual = predict(toCreateRequest(object))
       const parts = ['message', 'warnings', 'object'] as const
       for (const part of parts) {
-        const [a, b] = [expected[part], actual[part]].map(value => JSON.stringify(sortKeys(value)))
-        if (a === b) continue
+        const [serverJson, predictedJson] = [expected[part], actual[part]].map(value => JSON.stringify(sortKeys(value)))
+        if (serverJson === predictedJson) continue
         differing.add(title)
-        mismatches.push(`${title}, ${part}:\n  ${a}\n  ${b}`)
+        mismatches.push(`${title}, ${part}:\n  ${serverJson}\n  ${predictedJson}`)
       }
     }
     reportFigure(
@@ -382,7 +382,7 @@ describe('admission plugins compared with a real server', () => {
       { rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['patch'] }] },
     ],
     ['a binding', 'RoleBinding', bindingTo('ClusterRole', 'system:basic-user')],
-    ['a binding to a missing role', 'RoleBinding', bindingTo('Role', 'gone')],
+    ['a binding to a missing role', 'RoleBinding', bindingTo('Role', 'missing')],
     ['a binding to the user’s own role', 'RoleBinding', bindingTo('Role', 'pods')],
   ])('matches the privilege escalation check for %s', async (_, kind, fields) => {
     const object = manifest('rbac.authorization.k8s.io/v1', kind, 'shop', fields)

@@ -125,11 +125,11 @@ describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
     const plan = await app.plan(deployment(gatehouseRef, changed))
     await send(plan)
     await kubectl('apply --server-side', deployment(kubectlRef, changed))
-    const stored = async (ref: ObjectRef) => {
+    const getStoredJson = async (ref: ObjectRef) => {
       const { spec, metadata } = await app.get(ref)
       return JSON.stringify([spec, metadata.annotations?.[lastApplied]]).replaceAll(ref.name, '')
     }
-    expect(await stored(gatehouseRef)).toBe(await stored(kubectlRef))
+    expect(await getStoredJson(gatehouseRef)).toBe(await getStoredJson(kubectlRef))
     expect(plan.steps.at(-1)?.result?.spec).toEqual((await app.get(gatehouseRef)).spec)
   })
 

@@ -61,7 +61,7 @@ async function send(
     },
     contentType: method === 'PATCH' ? 'application/apply-patch+yaml' : 'application/json',
     body: JSON.stringify(object),
-    purpose: 'apply at random',
+    purpose: 'random apply test',
   }
   const { session } = harness.engine.contexts.get(harness.context)
   try {
@@ -181,13 +181,13 @@ it('predicts the same object and conflicts as the API server', {
     if (random.isOneIn(2)) {
       const live = await harness.get(ref)
       const { managedFields: _owners, ...metadata } = live.metadata
-      const changed = { ...kind.generate(random, name), metadata: { ...metadata, labels: { put: 'it' } } }
+      const changed = { ...kind.generate(random, name), metadata: { ...metadata, labels: { replaced: 'true' } } }
       await send(
         ref,
         kind.resource.resource === 'services'
-          ? { ...live, metadata: { ...metadata, labels: { put: 'it' } } }
+          ? { ...live, metadata: { ...metadata, labels: { replaced: 'true' } } }
           : changed,
-        { manager: 'putter', force: false, isDryRun: false, method: 'PUT' },
+        { manager: 'replacer', force: false, isDryRun: false, method: 'PUT' },
       )
     }
     let live = await harness.get(ref)
@@ -226,7 +226,7 @@ it('predicts the same object and conflicts as the API server', {
             force,
             status,
             message: response.error.message,
-            told: expected,
+            expected,
             conflicts,
           })
       } else {
@@ -247,13 +247,13 @@ it('predicts the same object and conflicts as the API server', {
             ...(isEqual(predictedObject, serverObject)
               ? {}
               : { changes: listChanges(compare(predictedObject, serverObject)) }),
-            ...(isEqual(predictedOwners, expected) ? {} : { owned: predictedOwners, told: expected }),
+            ...(isEqual(predictedOwners, expected) ? {} : { predictedOwners, expected }),
           })
       }
     }
   }
   reportFigure('apply.predicted', `${agreed}/${count}`, `edits from seed ${seed}`, 'all')
-  console.log(`${conflicted} conflicts, ${rejected} refused otherwise`)
+  console.log(`${conflicted} conflicts, ${rejected} other rejections`)
   expect(differences.slice(0, 3)).toEqual([])
   expect(agreed).toBe(count)
   expect(conflicted).toBeGreaterThan(count / 20)

@@ -30,7 +30,7 @@ export const thingCrd = {
                   size: { type: 'integer' },
                   text: { type: 'string', nullable: true },
                   labels: { type: 'object', additionalProperties: { type: 'string' } },
-                  whole: {
+                  atomicMap: {
                     type: 'object',
                     'x-kubernetes-map-type': 'atomic',
                     properties: { a: { type: 'string' }, b: { type: 'string' }, c: { type: 'string' } },
@@ -62,7 +62,7 @@ export const thingCrd = {
                       properties: { a: { type: 'string' }, b: { type: 'string' } },
                     },
                   },
-                  free: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+                  freeform: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
                 },
               },
               status: { type: 'object', properties: { phase: { type: 'string' } } },
@@ -169,7 +169,7 @@ function deployment(random: SeededRandom, name: string): KubeObject {
       template: {
         metadata: { labels: { app: 'x', ...randomStringMap(random) } },
         spec: {
-          containers: ['main', 'side', 'third']
+          containers: ['main', 'sidecar', 'third']
             .filter(item => item === 'main' || random.isOneIn(2))
             .map(item => container(random, item)),
           volumes: [{ name: 'v', emptyDir: {} }],
@@ -188,7 +188,7 @@ function thing(random: SeededRandom, name: string): KubeObject {
     size: () => random.below(3),
     text: () => random.pick([...letters, null]),
     labels: () => randomStringMap(random),
-    whole: () => randomStringMap(random),
+    atomicMap: () => randomStringMap(random),
     names: () => randomLetters(random),
     args: () => randomLetters(random),
     ports: () =>
@@ -210,7 +210,7 @@ function thing(random: SeededRandom, name: string): KubeObject {
           randomFields(random, { a: () => 'x', b: () => random.pick(letters) }),
         ]),
       ),
-    free: () => ({
+    freeform: () => ({
       ...randomStringMap(random),
       ...randomFields(random, {
         list: () => randomLetters(random),

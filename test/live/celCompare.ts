@@ -66,10 +66,10 @@ export function diffResults(expected: CelResult, actual: CelResult): readonly st
   if (expected.issues !== undefined || actual.issues !== undefined)
     return expected.issues === actual.issues
       ? []
-      : [`issues: ${expected.issues}\n  but ours: ${actual.issues}`]
+      : [`issues: ${expected.issues}\n  but got: ${actual.issues}`]
   return (['value', 'error', 'cost', 'type'] as const).flatMap(field => {
     const [theirs, ours] = [JSON.stringify(expected[field]), JSON.stringify(actual[field])]
-    return theirs === ours ? [] : [`${field}: ${theirs} but ours: ${ours}`]
+    return theirs === ours ? [] : [`${field}: ${theirs} but got: ${ours}`]
   })
 }
 

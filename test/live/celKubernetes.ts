@@ -56,6 +56,8 @@ export function readKubernetesCases(file: string): readonly KubernetesCase[] {
 }
 
 const object: unknown = JSON.parse(readFileSync(join(caseFolder, 'k8s-object.json'), 'utf8'))
+/** A minor version high enough to enable every library. */
+const latestMinor = 99
 const params = { limit: 5 }
 
 const kind = { group: 'apps', version: 'v1', kind: 'Deployment' }
@@ -131,7 +133,7 @@ export const evaluateCase = (testCase: KubernetesCase): CelResult =>
   testCase.schema === undefined ? evaluatePolicyCase(testCase) : evaluateRuleCase(testCase)
 
 function evaluatePolicyCase(testCase: KubernetesCase): CelResult {
-  const minor = testCase.new === true ? Number(testCase.version?.split('.')[1]) : 99
+  const minor = testCase.new === true ? Number(testCase.version?.split('.')[1]) : latestMinor
   const policy = new PolicyCompiler({ minor, hasParams: true })
   for (const { name, expression } of testCase.variables ?? []) policy.addVariable(name, expression)
   return evaluateLocally(compileCase(policy, testCase), compiled => {
@@ -165,7 +167,7 @@ function compileCase(policy: PolicyCompiler, testCase: KubernetesCase): Compiled
 
 function evaluateRuleCase(testCase: KubernetesCase): CelResult {
   const rules = new RuleCompiler({
-    minor: 99,
+    minor: latestMinor,
     schema: testCase.schema,
     isRoot: testCase.root === true,
     hasOptionalOldSelf: false,

@@ -74,7 +74,7 @@ export class ExpressionGenerator {
 
   #pick<T>(items: readonly T[]): T {
     const picked = items[Math.floor(this.#random() * items.length)]
-    if (picked === undefined) throw new Error('there is nothing to pick from')
+    if (picked === undefined) throw new Error('Cannot pick from an empty list.')
     return picked
   }
 

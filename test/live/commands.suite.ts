@@ -171,14 +171,14 @@ it('prints several contexts in one table, and a repeated context once', async ()
 })
 
 it.each([
-  { args: ['get', 'nothings'], code: 1, error: /no resource type "nothings"/ },
-  { args: ['get', 'pods', '--context', 'nowhere'], code: 2, error: /Context “nowhere” not found/ },
+  { args: ['get', 'unknownkind'], code: 1, error: /no resource type "unknownkind"/ },
+  { args: ['get', 'pods', '--context', 'missing'], code: 2, error: /Context “missing” not found/ },
   { args: ['get', 'pods', 'absent', '-n', 'lists'], code: 1, error: /pods "absent" not found/ },
   { args: ['get', 'sa', '--as', 'viewer'], code: 1, error: /"viewer" cannot list/ },
   { args: ['--as=viewer', 'get', 'sa', '-w'], code: 1, error: /"viewer" cannot list/ },
   { args: ['get', 'pods', '-o', 'nonsense'], code: 2, error: /nonsense/ },
   { args: ['get'], code: 2, error: /kind/ },
-  { args: ['get', 'pods', '--kubeconfig', '/nowhere/config'], code: 2, error: /config/ },
+  { args: ['get', 'pods', '--kubeconfig', '/missing/config'], code: 2, error: /config/ },
 ])('$args exits with code $code and prints an error', async ({ args, code, error }) => {
   const result = await gatehouse(...args)
   expect([result.stdout, result.code]).toEqual(['', code])

@@ -53,9 +53,9 @@ it('finds no differences within one context, and reports objects that exist in o
   const sessions = app.client.open('contexts.sessions', {})
   await sessions.until(all => all.some(session => session.context === 'sample' && session.phase === 'ready'))
   sessions.close()
-  const other = app.client.open('compare.kind', { ...params, before: 'sample' })
-  const result = await other.until(({ phase }) => phase !== 'reading')
-  other.close()
+  const sampleComparison = app.client.open('compare.kind', { ...params, before: 'sample' })
+  const result = await sampleComparison.until(({ phase }) => phase !== 'reading')
+  sampleComparison.close()
   expect(result.rows).toContainEqual({
     namespace: 'shop',
     name: 'same',
@@ -90,14 +90,14 @@ it('compares a folder of manifests with the cluster by dry run, without writing'
     join(folder, 'deep/b.yml'),
     encodeText(manifest('absent', '1').replaceAll('\n', '\r\n'), { charset: 'utf-16le', hasMark: true }),
   )
-  await writeFile(join(folder, 'deep/c.json'), '{"apiVersion":"v1","kind":"Unheard","metadata":{"name":"x"}}')
+  await writeFile(join(folder, 'deep/c.json'), '{"apiVersion":"v1","kind":"UnknownKind","metadata":{"name":"x"}}')
   await writeFile(join(folder, 'deep/d.yaml'), secret('one', 'cccc'))
   await writeFile(join(folder, 'broken.yaml'), 'kind: A\nopen: "quote')
   await writeFile(
     join(folder, 'c.yaml'),
     `%YAML 1.1\n---\n${manifest('by-kubectl, labels: {noise: x}', '1')}`,
   )
-  await writeFile(join(folder, 'README.md'), 'no manifest')
+  await writeFile(join(folder, 'README.md'), 'not a manifest')
   const drift = app.client.open('compare.drift', { context, path: folder, namespace: '', rules })
   const result = await drift.until(({ phase }) => phase === 'done' || phase === 'failed')
   expect(result.error).toBeUndefined()
@@ -134,7 +134,7 @@ it('compares a folder of manifests with the cluster by dry run, without writing'
 
 it('reports a missing path', async () => {
   const drift = app.client.open('compare.drift', {
-    ...{ context, path: join(folder, 'nowhere'), namespace: '', rules },
+    ...{ context, path: join(folder, 'missing'), namespace: '', rules },
   })
   const result = await drift.until(({ phase }) => phase === 'failed')
   expect(result.error).toMatchObject({ kind: 'badConfig', reason: 'ENOENT' })

@@ -30,7 +30,7 @@ const watchedKinds = ['configmaps', 'secrets', 'services', 'pods', 'serviceaccou
 beforeAll(async () => {
   cluster = await startCluster()
   proxy = await startProxy(cluster)
-  await cluster.load({ kind: 'configmaps', count: 20, namespace: 'life' })
+  await cluster.load({ kind: 'configmaps', count: 20, namespace: 'lifecycle' })
   await cluster.apply(viewerBinding)
   await writePlugin('admin-token')
   gatehouse = await startGatehouse({ kubeconfig: await writeContexts() })
@@ -54,29 +54,29 @@ beforeEach(() => proxy.clearFaults())
 
 const idOf = (name: string): string => ids.get(name) ?? ''
 const getView = (name: string): WatchedView => views.get(name) as WatchedView
-const pluginFile = (): string => join(cluster.dir, 'life', 'plugin')
+const pluginFile = (): string => join(cluster.dir, 'lifecycle', 'plugin')
 
 /** Writes an exec plugin that prints `token`, or simulates an expired login if it is null. */
 async function writePlugin(token: string | null): Promise<void> {
-  await mkdir(join(cluster.dir, 'life'), { recursive: true })
+  await mkdir(join(cluster.dir, 'lifecycle'), { recursive: true })
   const status = { token, expirationTimestamp: new Date(Date.now() + 3_600_000).toISOString() }
   const credential = { apiVersion: 'client.authentication.k8s.io/v1', kind: 'ExecCredential', status }
   const script =
     token === null
-      ? `echo 'the login has ended; Authorization: Bearer planted-secret-value' >&2; exit 1`
+      ? `echo 'login expired; Authorization: Bearer test-secret-value' >&2; exit 1`
       : `echo '${JSON.stringify(credential)}'`
   await writeFile(pluginFile(), `#!/bin/sh\n${script}\n`)
   await chmod(pluginFile(), 0o755)
 }
 
 async function writeContexts(): Promise<string> {
-  const file = join(cluster.dir, 'life', 'config')
+  const file = join(cluster.dir, 'lifecycle', 'config')
   const exec = {
     apiVersion: 'client.authentication.k8s.io/v1',
     command: pluginFile(),
     interactiveMode: 'Never',
   }
-  const extraNames = Array.from({ length: contextCount }, (_, index) => `herd-${index}`)
+  const extraNames = Array.from({ length: contextCount }, (_, index) => `extra-${index}`)
   const context = (name: string, clusterName: string, user: string) => ({
     name,
     context: { cluster: clusterName, user },
@@ -131,8 +131,8 @@ async function waitForSession(
 
 let createdCount = 0
 async function createConfigMap(): Promise<string> {
-  const name = `life-${++createdCount}`
-  const { code, stderr } = await cluster.kubectl(['create', 'configmap', name, '-n', 'life'])
+  const name = `lifecycle-${++createdCount}`
+  const { code, stderr } = await cluster.kubectl(['create', 'configmap', name, '-n', 'lifecycle'])
   if (code !== 0) throw new Error(stderr)
   return name
 }
@@ -159,7 +159,7 @@ it('marks the list stale and the server unresponsive when connections stall', as
   const stale = await waitForPhase('proxied', 'stale')
   reportBudget('life.blackhole.stale', elapsedSince(start), 'ms', 12_000)
   expect(stale.reason.message).toMatch(/has not responded for 3 seconds/)
-  const state = await waitForSession('proxied', ({ phase: current }) => current !== 'ready')
+  const state = await waitForSession('proxied', ({ phase }) => phase !== 'ready')
   reportBudget('life.blackhole.session', elapsedSince(start), 'ms', 12_000)
   expect(state.reason?.message).toMatch(/has not responded/)
   expect(stale.since).toBeLessThanOrEqual(Date.now())
@@ -167,7 +167,7 @@ it('marks the list stale and the server unresponsive when connections stall', as
   const resumedAt = performance.now()
   await proxy.resume()
   reportBudget('life.blackhole.back', await waitForRecovery('proxied', row, resumedAt), 'ms', 5000)
-  await waitForSession('proxied', ({ phase: current }) => current === 'ready')
+  await waitForSession('proxied', ({ phase }) => phase === 'ready')
 })
 
 it('reports server errors, keeps the rows and recovers', async () => {
@@ -188,12 +188,12 @@ it('reports server errors, keeps the rows and recovers', async () => {
 
 it('detects a revoked permission even though the server keeps the watch open', async () => {
   const start = performance.now()
-  await cluster.kubectl(['delete', 'clusterrolebinding', 'life-viewer'])
+  await cluster.kubectl(['delete', 'clusterrolebinding', 'lifecycle-viewer'])
   const { error, since: staleSince } = await waitForPhase('viewer', 'denied')
   reportBudget('life.revoked.said', elapsedSince(start), 'ms', 40_000)
   expect(error.resource).toBe('list configmaps in all namespaces')
   expect(error.message).toMatch(/viewer.*configmaps/)
-  expect(staleSince, 'the age of the rows that are kept').toBeLessThanOrEqual(Date.now())
+  expect(staleSince, 'the time since which the rows are stale').toBeLessThanOrEqual(Date.now())
   await cluster.apply(viewerBinding)
   const grantedAt = performance.now()
   reportBudget(
@@ -211,8 +211,8 @@ it("shows the plugin's redacted error when the login expires, and keeps the rows
   await proxy.cut()
   const { error, since: staleSince } = await waitForPhase('plugin', 'loginNeeded')
   const errorText = [error.message, ...(error.causes ?? [])].join('\n')
-  expect(errorText).toMatch(/the login has ended/)
-  expect(errorText).not.toMatch(/planted-secret-value/)
+  expect(errorText).toMatch(/login expired/)
+  expect(errorText).not.toMatch(/test-secret-value/)
   expect(staleSince).toBeLessThanOrEqual(Date.now())
   expect(getView('plugin').receiver.frame?.total).toBeGreaterThanOrEqual(20)
   await proxy.clearFaults()
@@ -237,7 +237,7 @@ it('reports an unavailable aggregated API with its APIService status, and keeps 
   )
   reportFigure('life.aggregated.said', elapsedSince(start), 'ms', 'report')
   const failure = failures.find(({ groupVersion }) => groupVersion === 'down.example.com/v1')
-  expect(failure?.error.message).toMatch(/Service default\/nobody.*nobody/)
+  expect(failure?.error.message).toMatch(/Service default\/missing-backend.*missing-backend/)
   expect(getView('direct').stream.value).toSatisfy(isLive)
   await cluster.kubectl(['delete', 'apiservice', 'v1.down.example.com'])
   await discovery.until(value => value.failures.length === 0)
@@ -248,12 +248,12 @@ it('updates discovery and open lists when a CRD is changed, deleted and recreate
   const discovery = gatehouse.client.open('resources.discovery', { context: idOf('direct') })
   const waitForPreferred = (version: string) =>
     discovery.until(({ resources }) =>
-      resources.some(item => item.resource === 'wicks' && item.version === version && item.preferred),
+      resources.some(item => item.resource === 'widgets' && item.version === version && item.preferred),
     )
-  await cluster.kubectl(['delete', 'crd', 'wicks.life.example.com', '--ignore-not-found', '--timeout=30s'])
+  await cluster.kubectl(['delete', 'crd', 'widgets.lifecycle.example.com', '--ignore-not-found', '--timeout=30s'])
   await cluster.apply(crd({ v1beta1: true }, 'v1beta1'))
   await waitForPreferred('v1beta1')
-  const wicks = { group: 'life.example.com', version: 'v1beta1', resource: 'wicks' }
+  const wicks = { group: 'lifecycle.example.com', version: 'v1beta1', resource: 'widgets' }
   const view = watchView(onFrame =>
     gatehouse.client.open('tables.view', tableViewParams(idOf('direct'), wicks), onFrame),
   )
@@ -263,7 +263,7 @@ it('updates discovery and open lists when a CRD is changed, deleted and recreate
   // The API server ends the watches of a CRD that changed, so the list may be reconnecting.
   await view.stream.until(isLive)
   const start = performance.now()
-  await cluster.kubectl(['delete', 'crd', 'wicks.life.example.com'])
+  await cluster.kubectl(['delete', 'crd', 'widgets.lifecycle.example.com'])
   await view.stream.until(({ sources }) => sources[0]?.status.phase === 'kindGone')
   reportBudget('life.kind.gone', elapsedSince(start), 'ms', 12_000)
   await cluster.apply(crd({ v1beta1: true }, 'v1beta1'))
@@ -275,7 +275,7 @@ it('updates discovery and open lists when a CRD is changed, deleted and recreate
 it('reconnects many contexts after a sleep with a bounded number of requests', async () => {
   const opened: { readonly view: WatchedView; readonly kind: string }[] = []
   for (let index = 0; index < contextCount; index++) {
-    const { id } = await gatehouse.openContext(`herd-${index}`)
+    const { id } = await gatehouse.openContext(`extra-${index}`)
     for (const kind of watchedKinds) {
       const resource = { group: '', version: 'v1', resource: kind }
       opened.push({
@@ -315,7 +315,7 @@ it('reconnects many contexts after a sleep with a bounded number of requests', a
   expect(requests).toBeLessThanOrEqual(maxRequests)
   for (const { view } of opened) view.close()
   for (let index = 0; index < contextCount; index++) {
-    await gatehouse.client.call('contexts.close', { context: idOf(`herd-${index}`) })
+    await gatehouse.client.call('contexts.close', { context: idOf(`extra-${index}`) })
   }
 })
 
@@ -325,12 +325,12 @@ it('recovers from an API server restart and from an etcd restore', async () => {
   const refusedAt = await waitForPortClosed(cluster.server)
   // During a graceful shutdown, open watches keep working, and their bookmarks postpone the heartbeat.
   await waitForPhase('direct', 'stale')
-  const state = await waitForSession('direct', ({ phase: current }) => current === 'unreachable')
+  const state = await waitForSession('direct', ({ phase }) => phase === 'unreachable')
   // This has no time budget, because the data stays current while the watches are still open.
   reportFigure('life.restart.said', elapsedSince(refusedAt), 'ms', 'report')
   await shutdown
   expect(state.reason?.message).toMatch(/refused\. Check that the server is running/)
-  const [etcd, backup] = [join(cluster.dir, 'etcd'), join(cluster.dir, 'life', 'backup')]
+  const [etcd, backup] = [join(cluster.dir, 'etcd'), join(cluster.dir, 'lifecycle', 'backup')]
   await cp(etcd, backup, { recursive: true })
   await cluster.bringUp()
   const restartedAt = performance.now()
@@ -339,7 +339,7 @@ it('recovers from an API server restart and from an etcd restore', async () => {
 
   // A restore rolls back the resourceVersion. The rollback is detectable only if more writes are lost than
   // the server makes during startup.
-  await cluster.load({ kind: 'configmaps', count: 1000, namespace: 'life-lost' })
+  await cluster.load({ kind: 'configmaps', count: 1000, namespace: 'lifecycle-lost' })
   expect(await waitUntilEqual(cluster, 'configmaps', view)).toEqual([])
   await cluster.crash()
   await rm(etcd, { recursive: true })
@@ -367,7 +367,7 @@ async function waitForPortClosed(server: string): Promise<number> {
 const viewerBinding = `
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: life-viewer}
+metadata: {name: lifecycle-viewer}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: viewer}]
 `
@@ -381,7 +381,7 @@ spec:
   groupPriorityMinimum: 100
   versionPriority: 10
   insecureSkipTLSVerify: true
-  service: {namespace: default, name: nobody}
+  service: {namespace: default, name: missing-backend}
 `
 
 function crd(versions: Readonly<Record<string, boolean>>, storage: string): string {
@@ -389,11 +389,11 @@ function crd(versions: Readonly<Record<string, boolean>>, storage: string): stri
   return JSON.stringify({
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
-    metadata: { name: 'wicks.life.example.com' },
+    metadata: { name: 'widgets.lifecycle.example.com' },
     spec: {
-      group: 'life.example.com',
+      group: 'lifecycle.example.com',
       scope: 'Namespaced',
-      names: { plural: 'wicks', singular: 'wick', kind: 'Wick' },
+      names: { plural: 'widgets', singular: 'widget', kind: 'Widget' },
       versions: Object.entries(versions).map(([name, served]) => ({
         name,
         served,

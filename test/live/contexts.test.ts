@@ -2,8 +2,8 @@
 import { describeOnOneCluster } from './sharedCluster.ts'
 
 describeOnOneCluster({
-  contacts: () => import('./lazyConnections.suite.ts'),
+  lazyConnections: () => import('./lazyConnections.suite.ts'),
   compare: () => import('./compare.suite.ts'),
-  many: () => import('./manyContexts.suite.ts'),
+  manyContexts: () => import('./manyContexts.suite.ts'),
   rbac: () => import('./rbac.suite.ts'),
 })

@@ -78,7 +78,7 @@ function numberSchema(random: SeededRandom): Schema {
   if (random.isOneIn(5)) schema.exclusiveMinimum = true
   if (random.isOneIn(5)) schema.exclusiveMaximum = true
   if (random.isOneIn(5)) schema.multipleOf = random.pick([2, 0.5, 1.5])
-  if (random.isOneIn(4)) schema.format = random.pick(['int32', 'int64', 'float', 'double', 'odd'])
+  if (random.isOneIn(4)) schema.format = random.pick(['int32', 'int64', 'float', 'double', 'unknown'])
   return withDefault(random, schema, [1, 4])
 }
 
@@ -105,7 +105,7 @@ const formats = [
     'creditcard',
     'ssn',
     'password',
-    'odd',
+    'unknown',
     'k8s-short-name',
     'bsonobjectid',
   ],
@@ -234,8 +234,8 @@ function withDefault(random: SeededRandom, schema: Schema, values: readonly Valu
 function withRules(random: SeededRandom, schema: Schema, rules: readonly string[]): Schema {
   if (!random.isOneIn(3)) return schema
   const rule: Schema = { rule: random.pick(rules) }
-  if (random.isOneIn(4)) rule.message = 'it is wrong'
-  if (random.isOneIn(4)) rule.messageExpression = "'made ' + 'up'"
+  if (random.isOneIn(4)) rule.message = 'custom message'
+  if (random.isOneIn(4)) rule.messageExpression = "'computed ' + 'message'"
   if (random.isOneIn(4))
     rule.reason = random.pick([
       'FieldValueForbidden',

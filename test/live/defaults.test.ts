@@ -46,9 +46,9 @@ function compareWithOracle(queries: readonly DefaultsQuery[]): readonly (readonl
     const { object, problem } = withDefaults(toGroupVersionKind(query), query.object as JsonObject)
     const result = results[index]
     if (result?.object === undefined) {
-      return problem === undefined ? [`taken, and the server says ${result?.error}`] : []
+      return problem === undefined ? [`accepted, but the server rejects it: ${result?.error}`] : []
     }
-    if (problem !== undefined) return [`refused: ${problem}`]
+    if (problem !== undefined) return [`rejected: ${problem}`]
     return findDifferences(withoutTimeAdded(object), withoutTimeAdded(result.object))
   })
 }
@@ -99,7 +99,7 @@ describe('defaulting performance', () => {
     }
     const template = {
       metadata: { labels: { app: 'web' } },
-      spec: { containers: [container, { ...container, name: 'side' }], volumes: [{ name: 'tmp' }] },
+      spec: { containers: [container, { ...container, name: 'sidecar' }], volumes: [{ name: 'tmp' }] },
     }
     const spec = { selector: { matchLabels: { app: 'web' } }, template }
     const deployment = { metadata: { name: 'web' }, spec }

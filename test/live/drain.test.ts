@@ -55,17 +55,17 @@ ${[
     pdb: 'minAvailable: 1',
     spec: 'nodeSelector: {kubernetes.io/hostname: node-1}',
   },
-  { name: 'never', replicas: 1, pdb: 'maxUnavailable: 0' },
+  { name: 'frozen', replicas: 1, pdb: 'maxUnavailable: 0' },
   { name: 'all', replicas: 2, pdb: 'minAvailable: 2' },
-  { name: 'twice', replicas: 1, pdb: 'minAvailable: 0' },
-  { name: 'scratch', replicas: 1, spec: 'volumes: [{name: tmp, emptyDir: {}}]' },
+  { name: 'overlap', replicas: 1, pdb: 'minAvailable: 0' },
+  { name: 'emptydir', replicas: 1, spec: 'volumes: [{name: tmp, emptyDir: {}}]' },
 ]
   .map(workload)
   .join('\n')}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata: {name: twice-too, namespace: ${ns}}
-spec: {maxUnavailable: 1, selector: {matchLabels: {app: twice}}}
+metadata: {name: overlap-2, namespace: ${ns}}
+spec: {maxUnavailable: 1, selector: {matchLabels: {app: overlap}}}
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -78,20 +78,20 @@ spec:
 ---
 apiVersion: v1
 kind: Pod
-metadata: {name: lone, namespace: ${ns}}
+metadata: {name: unmanaged, namespace: ${ns}}
 spec: {nodeName: node-1, terminationGracePeriodSeconds: 1, containers: [{name: main, image: x}]}
 `
 
 const statefulSet = `
 apiVersion: apps/v1
 kind: StatefulSet
-metadata: {name: again, namespace: ${ns}}
+metadata: {name: db, namespace: ${ns}}
 spec:
   replicas: 1
-  serviceName: again
-  selector: {matchLabels: {app: again}}
+  serviceName: db
+  selector: {matchLabels: {app: db}}
   template:
-    metadata: {labels: {app: again}}
+    metadata: {labels: {app: db}}
     spec:
       terminationGracePeriodSeconds: 1
       nodeSelector: {kubernetes.io/hostname: node-1}
@@ -107,10 +107,10 @@ beforeAll(async () => {
     const pods = await listPods('')
     return pods.filter(isReady).length === 13
   })
-  // If two PodDisruptionBudgets match a Pod, the controller may update only one, so `twice` is left out.
+  // If two PodDisruptionBudgets match a Pod, the controller may update only one, so `overlap` is left out.
   await eventually('the PodDisruptionBudgets count all Pods as healthy', async () => {
     const pdbs = await listPdbs()
-    return Object.entries({ web: 3, tight: 2, never: 1, all: 2 }).every(([name, count]) =>
+    return Object.entries({ web: 3, tight: 2, frozen: 1, all: 2 }).every(([name, count]) =>
       pdbs.some(pdb => pdb.metadata.name === name && at(pdb, 'status', 'currentHealthy') === count),
     )
   })
@@ -144,9 +144,9 @@ it('explains in the plan which Pods will not be evicted, and skips them', async 
   expect(stepNames(plan).toSorted()).toEqual(['node', 'tight', 'tight', 'web', 'web', 'web'])
   const summary = consequenceText(plan)
   const expected = [
-    /danger: 1 Pod cannot be evicted\. PodDisruptionBudget never \(maxUnavailable: 0\) .* its only Pod to be healthy/,
+    /danger: 1 Pod cannot be evicted\. PodDisruptionBudget frozen \(maxUnavailable: 0\) .* its only Pod to be healthy/,
     /danger: 2 Pods cannot be evicted\. PodDisruptionBudget all \(minAvailable: 2\) .* all 2 Pods to be healthy/,
-    /danger: 1 Pod cannot be evicted\. .*multiple PodDisruptionBudgets: twice and twice-too/,
+    /danger: 1 Pod cannot be evicted\. .*multiple PodDisruptionBudgets: overlap and overlap-2/,
     /danger: 1 Pod will not be evicted\. Pods without a controller/,
     /danger: 1 Pod will not be evicted\. Pods with emptyDir volumes/,
     /info: 1 Pod will not be evicted\. DaemonSet Pods/,
@@ -162,21 +162,21 @@ it('explains in the plan which Pods will not be evicted, and skips them', async 
   )
   expect([missing, summary]).toEqual([[], summary])
   const allowed = await harness.plan(drain({ deleteEmptyDir: true, deleteUnmanaged: true }), node('node-1'))
-  expect(stepNames(allowed)).toEqual(expect.arrayContaining(['scratch', 'lone']))
+  expect(stepNames(allowed)).toEqual(expect.arrayContaining(['emptydir', 'unmanaged']))
 })
 
 it('does not evict a Pod again after it is recreated with the same name', async () => {
   await harness.cluster.apply(statefulSet)
-  await eventually('the Pod is ready', async () => (await listPods('again')).some(isReady))
-  const [before] = await listPods('again')
-  const run = await harness.execute(drain({ podSelector: 'app=again' }), node('node-1'))
+  await eventually('the Pod is ready', async () => (await listPods('db')).some(isReady))
+  const [before] = await listPods('db')
+  const run = await harness.execute(drain({ podSelector: 'app=db' }), node('node-1'))
   expect(run.steps.map(({ phase }) => phase)).toEqual(['done', 'done'])
-  await eventually('the Pod is recreated', async () => (await listPods('again')).some(isReady))
-  const [after] = await listPods('again')
+  await eventually('the Pod is recreated', async () => (await listPods('db')).some(isReady))
+  const [after] = await listPods('db')
   expect(after?.metadata.name).toBe(before?.metadata.name)
   expect(after?.metadata.uid).not.toBe(before?.metadata.uid)
-  await harness.cluster.kubectl(['delete', 'statefulset', 'again', '-n', ns])
-  await eventually('the Pod is deleted', async () => (await listPods('again')).length === 0)
+  await harness.cluster.kubectl(['delete', 'statefulset', 'db', '-n', ns])
+  await eventually('the Pod is deleted', async () => (await listPods('db')).length === 0)
   await harness.execute({ type: 'uncordon' }, node('node-1'))
 })
 
@@ -245,7 +245,7 @@ it('reports the blocker on timeout, and succeeds on retry once it is removed', a
   const resumed = await run.retry()
   expect(stepsOf(resumed, 'tight').map(({ phase }) => phase)).toEqual(['done'])
   // A retry still skips the blocked Pods, and the run fails because they remain.
-  // NeverMet means that PDBs can never allow the eviction, and Stays that the drain options exclude the Pod.
+  // NeverMet means that PDBs can frozen allow the eviction, and Stays that the drain options exclude the Pod.
   const blocked = resumed.steps.flatMap(({ error }) => error?.reason ?? []).sort()
   reportFigure('operations.drainBlocked', blocked.length, 'pods', '6')
   expect([resumed.phase, blocked.join()]).toEqual([
@@ -255,7 +255,7 @@ it('reports the blocker on timeout, and succeeds on retry once it is removed', a
 })
 
 it("does not treat a PDB's 429 response as a server problem", async () => {
-  const [pod] = await listPods('never')
+  const [pod] = await listPods('frozen')
   const plan = await harness.plan(
     { type: 'evict', grace: -1 },
     harness.ref('pods', pod?.metadata.name ?? '', ns),
@@ -276,10 +276,10 @@ it('rejects the plan if no remaining Pod can be evicted', async () => {
 const podWithFinalizer = (name: string): string => `
 apiVersion: v1
 kind: Pod
-metadata: {name: ${name}, namespace: ${ns}, labels: {app: held}, finalizers: [test.dev/hold]}
+metadata: {name: ${name}, namespace: ${ns}, labels: {app: finalizer}, finalizers: [test.dev/hold]}
 spec: {nodeName: node-2, terminationGracePeriodSeconds: 1, containers: [{name: main, image: x}]}
 `
-const drainFinalizerPods = drain({ podSelector: 'app=held', deleteUnmanaged: true, timeout: 1 })
+const drainFinalizerPods = drain({ podSelector: 'app=finalizer', deleteUnmanaged: true, timeout: 1 })
 
 it('nothing is evicted from a node that is not cordoned', async () => {
   await harness.cluster.apply(podWithFinalizer('first'))

@@ -30,12 +30,12 @@ const configMap = (name: string, overrides: object = {}) =>
 const deployment = (replicas: number, overrides: object = {}) => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
-  metadata: { name: 'tried', labels: { team: 'shop' } },
+  metadata: { name: 'example', labels: { team: 'shop' } },
   spec: {
     replicas,
-    selector: { matchLabels: { app: 'tried' } },
+    selector: { matchLabels: { app: 'example' } },
     template: {
-      metadata: { labels: { app: 'tried' } },
+      metadata: { labels: { app: 'example' } },
       spec: { containers: [{ name: 'main', image: 'i:1', resources: { limits: { memory: '1Gi' } } }] },
     },
   },
@@ -44,13 +44,13 @@ const deployment = (replicas: number, overrides: object = {}) => ({
 const pod = (spec: object = {}, labels: object = {}) => ({
   apiVersion: 'v1',
   kind: 'Pod',
-  metadata: { name: 'tried', labels },
+  metadata: { name: 'example', labels },
   spec: { containers: [{ name: 'main', image: 'i:1' }], ...spec },
 })
 const replicaLimit = (spec: object) => ({
   apiVersion: 'policy.lanternfish.example/v1',
   kind: 'ReplicaLimit',
-  metadata: { name: 'tried' },
+  metadata: { name: 'example' },
   spec,
 })
 const deployments = '/apis/apps/v1/namespaces/shop/deployments'
@@ -62,29 +62,29 @@ const containerPatch = (fields: object) => ({
   spec: { template: { spec: { containers: [{ name: 'web', ...fields }] } } },
 })
 
-type Case = readonly [what: string, write: WriteRequest, except?: 'message']
+type Case = readonly [title: string, request: WriteRequest, ignoredField?: 'message']
 /** Valid and invalid requests for every verb. `message` marks cases whose error text may differ. */
 export const dryRunCases: readonly Case[] = [
-  ['a new object', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: configMap('tried') }],
+  ['a new object', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: configMap('example') }],
   [
     'an existing object',
     { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: configMap('feature-flags') },
   ],
   [
     'a missing namespace',
-    { method: 'POST', path: `/api/v1/namespaces/none/configmaps${dryRun}`, body: configMap('tried') },
+    { method: 'POST', path: `/api/v1/namespaces/none/configmaps${dryRun}`, body: configMap('example') },
   ],
   ['an invalid name', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: configMap('No_Name') }],
   ['no name', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: configMap('') }],
   ['too many replicas', { method: 'POST', path: deployments + dryRun, body: deployment(40) }],
   ['a warning', { method: 'POST', path: deployments + dryRun, body: deployment(3) }],
-  ['an unknown field', { method: 'POST', path: deployments + dryRun, body: deployment(3, { more: 1 }) }],
+  ['an unknown field', { method: 'POST', path: deployments + dryRun, body: deployment(3, { unknownField: 1 }) }],
   [
     'an unknown field with strict validation',
     {
       method: 'POST',
       path: `${deployments + dryRun}&fieldValidation=Strict`,
-      body: deployment(3, { more: 1 }),
+      body: deployment(3, { unknownField: 1 }),
     },
   ],
   [
@@ -97,16 +97,16 @@ export const dryRunCases: readonly Case[] = [
     { method: 'POST', path: deployments + dryRun, body: deployment(3, { spec: { template: {} } }) },
     'message',
   ],
-  ['an invalid dryRun', { method: 'POST', path: `${shop}/configmaps?dryRun=Some`, body: configMap('tried') }],
+  ['an invalid dryRun', { method: 'POST', path: `${shop}/configmaps?dryRun=Some`, body: configMap('example') }],
   [
     'an invalid fieldValidation',
-    { method: 'POST', path: `${shop}/configmaps${dryRun}&fieldValidation=x`, body: configMap('tried') },
+    { method: 'POST', path: `${shop}/configmaps${dryRun}&fieldValidation=x`, body: configMap('example') },
   ],
-  ['invalid JSON', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: 'no json' }, 'message'],
+  ['invalid JSON', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: 'not json' }, 'message'],
   ['an array', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: [] }, 'message'],
   [
     'another kind',
-    { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: coreObject('Secret', 'tried') },
+    { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: coreObject('Secret', 'example') },
     'message',
   ],
   [
@@ -114,7 +114,7 @@ export const dryRunCases: readonly Case[] = [
     {
       method: 'POST',
       path: `${shop}/configmaps${dryRun}`,
-      body: { ...configMap('tried'), apiVersion: 'apps/v1' },
+      body: { ...configMap('example'), apiVersion: 'apps/v1' },
     },
     'message',
   ],
@@ -123,12 +123,12 @@ export const dryRunCases: readonly Case[] = [
     {
       method: 'POST',
       path: `${shop}/configmaps${dryRun}`,
-      body: configMap('tried', { metadata: { name: 'tried', namespace: 'payments' } }),
+      body: configMap('example', { metadata: { name: 'example', namespace: 'payments' } }),
     },
   ],
   [
     'no namespace in the path',
-    { method: 'POST', path: `/api/v1/configmaps${dryRun}`, body: configMap('tried') },
+    { method: 'POST', path: `/api/v1/configmaps${dryRun}`, body: configMap('example') },
   ],
   [
     'an unsupported media type',
@@ -327,12 +327,12 @@ export const dryRunCases: readonly Case[] = [
     {
       method: 'POST',
       path: `${shop}/configmaps${dryRun}`,
-      body: coreObject('ConfigMap', '', { metadata: { generateName: 'made-' } }),
+      body: coreObject('ConfigMap', '', { metadata: { generateName: 'generated-' } }),
     },
   ],
   [
     'a namespace',
-    { method: 'POST', path: `/api/v1/namespaces${dryRun}`, body: coreObject('Namespace', 'tried') },
+    { method: 'POST', path: `/api/v1/namespaces${dryRun}`, body: coreObject('Namespace', 'example') },
   ],
   ['a deletion', { method: 'DELETE', path: `${shop}/configmaps/feature-flags${dryRun}` }],
   [
@@ -413,20 +413,20 @@ export const dryRunCases: readonly Case[] = [
     {
       method: 'POST',
       path: `${shop}/configmaps${dryRun}`,
-      body: configMap('tried'),
-      headers: { 'impersonate-user': 'nobody' },
+      body: configMap('example'),
+      headers: { 'impersonate-user': 'unprivileged' },
     },
   ],
-  ['an unsupported method', { method: 'PUT', path: `${shop}/configmaps${dryRun}`, body: configMap('tried') }],
+  ['an unsupported method', { method: 'PUT', path: `${shop}/configmaps${dryRun}`, body: configMap('example') }],
 ]
 
 const tokenVolumeName = /^kube-api-access-[a-z0-9]{5}$/
 /** Replaces server-generated values with placeholders, so that only their presence is compared. */
 const maskGenerated = (value: unknown, name = ''): unknown => {
   if (['uid', 'creationTimestamp', 'deletionTimestamp', 'resourceVersion'].includes(name))
-    return value === undefined || value === null ? value : 'set'
+    return value === undefined || value === null ? value : '<present>'
   if (Array.isArray(value)) return value.map(item => maskGenerated(item))
-  if (typeof value === 'string' && tokenVolumeName.test(value)) return 'a token'
+  if (typeof value === 'string' && tokenVolumeName.test(value)) return '<token volume>'
   if (typeof value !== 'object' || value === null) return value
   const generateName = (value as { readonly generateName?: unknown }).generateName
   return Object.fromEntries(
@@ -434,7 +434,7 @@ const maskGenerated = (value: unknown, name = ''): unknown => {
       .filter(([key]) => key !== 'managedFields')
       .map(([key, field]) => [
         key,
-        key === 'name' && generateName !== undefined ? 'made up' : maskGenerated(field, key),
+        key === 'name' && generateName !== undefined ? '<generated name>' : maskGenerated(field, key),
       ]),
   )
 }

@@ -80,9 +80,9 @@ async function prepare(): Promise<OperationFixture> {
       () => null,
     ),
   )
-  await createObject(pods, buildPod('runs', false))
+  await createObject(pods, buildPod('running', false))
   await createObject(pods, buildPod('proxied', true))
-  const running = await waitForRunning('runs')
+  const running = await waitForRunning('running')
   const proxied = await waitForRunning('proxied')
   const nodeName = (running.spec as { nodeName: string }).nodeName
   const node = await send({ method: 'GET', path: `/api/v1/nodes/${nodeName}` })
@@ -94,14 +94,14 @@ async function prepare(): Promise<OperationFixture> {
       namespace,
       caCert: readFileSync(cluster.caFile).toString('base64'),
       pod: {
-        ...{ name: 'runs', uid: uidOf(running), node: { name: nodeName, uid: uidOf(node) } },
+        ...{ name: 'running', uid: uidOf(running), node: { name: nodeName, uid: uidOf(node) } },
         account: { name: 'default', uid: uidOf(account) },
       },
     },
     proxyTargets: {
       pod: `proxied:${portOf(backend)}`,
-      service: 'behind:web',
-      node: `http:behind:${portOf(backend)}`,
+      service: 'backend:web',
+      node: `http:backend:${portOf(backend)}`,
     },
     create: async (path, object) => void (await createObject(path, object)),
     read: path => send({ method: 'GET', path }),
@@ -137,13 +137,13 @@ async function waitFor<T>(probe: () => T | Promise<T>): Promise<NonNullable<T>> 
     const result = await probe()
     if (result) return result
   }
-  throw new Error(`this did not come: ${probe}`)
+  throw new Error(`Timed out waiting for ${probe}`)
 }
 
 /** Creates a Service for the host-network Pod, which leads to the test backend. */
 async function makeService(): Promise<void> {
   await createObject(`/api/v1/namespaces/${namespace}/services`, {
-    ...{ apiVersion: 'v1', kind: 'Service', metadata: { name: 'behind' } },
+    ...{ apiVersion: 'v1', kind: 'Service', metadata: { name: 'backend' } },
     spec: { ports: [{ name: 'web', port: 80, targetPort: portOf(backend) }], selector: { app: 'proxied' } },
   })
   await waitFor(async () => {
@@ -157,10 +157,10 @@ async function makeService(): Promise<void> {
 
 /** Creates a Node with that Pod's IP. The API server does not proxy to the real nodes' loopback IPs. */
 async function makeNode(address: string): Promise<void> {
-  const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'behind' } }
+  const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'backend' } }
   await createObject('/api/v1/nodes', node)
   await send({
-    ...{ method: 'PATCH', path: '/api/v1/nodes/behind/status', contentType: 'application/merge-patch+json' },
+    ...{ method: 'PATCH', path: '/api/v1/nodes/backend/status', contentType: 'application/merge-patch+json' },
     body: JSON.stringify({ status: { addresses: [{ type: 'InternalIP', address }] } }),
   })
 }
@@ -219,7 +219,7 @@ async function runGroup(operations: readonly ApiOperationSummary[]): Promise<rea
     const outcome = await runOne(operation, name).catch(
       (error: unknown): Outcome => ({
         ...{ isDone: false, route: 'read' },
-        reason: `not prepared: ${isAppError(error) ? `${error.body.resource}: ${error.body.message}` : String(error)}`,
+        reason: `setup failed: ${isAppError(error) ? `${error.body.resource}: ${error.body.message}` : String(error)}`,
       }),
     )
     if (!outcome.isDone) failures.push({ id: operation.id, reason: outcome.reason })
@@ -253,7 +253,7 @@ async function runOne(operation: ApiOperationSummary, name: string): Promise<Out
     if (outcome.route === 'plan' || outcome.route === 'channel') mutatingCalls.push(call)
     // The POST variant uses SPDY. The equivalent WebSocket request is sent instead.
     if (outcome.route === 'channel' && operation.method === 'POST')
-      console.log(`made as a WebSocket, whose request is a GET: ${operation.id}`)
+      console.log(`sent as a WebSocket GET request: ${operation.id}`)
     return outcome
   }
 }
@@ -280,7 +280,7 @@ it('every operation succeeds, except for the expected failures', async () => {
   await Promise.all(Array.from({ length: 4 }, runWorker))
   const isExpected = ({ id, reason }: Failure): boolean =>
     expectedFailures.some(expected => expected.id.test(id) && expected.reason.test(reason))
-  for (const { id, reason } of failures) console.log(`cannot succeed here: ${id}: ${reason}`)
+  for (const { id, reason } of failures) console.log(`failed: ${id}: ${reason}`)
   const unexpected = failures.filter(failure => !isExpected(failure))
   reportFigure('operations', `${total - unexpected.length}/${total}`, 'operations', 'all')
   expect(unexpected).toEqual([])
@@ -290,13 +290,12 @@ it.skipIf(referenceOperations.length === 0)('offers every operation of the API r
   const normalize = (method: string, path: string): string =>
     `${method} ${path.replace(/\{[^}]+\}/g, '{}').replace(/\/$/, '')}`
   const offered = new Set(catalog.operations.map(({ method, path }) => normalize(method, path)))
-  const expectedOperations = referenceOperations
-  const missing = expectedOperations.filter(
+  const missing = referenceOperations.filter(
     ([, , , , method = '', , path = '']) => !offered.has(normalize(method, path)),
   )
   reportFigure(
     'operations.reference',
-    `${expectedOperations.length - missing.length}/${expectedOperations.length}`,
+    `${referenceOperations.length - missing.length}/${referenceOperations.length}`,
     'operations',
     'all',
   )
@@ -334,7 +333,7 @@ async function isRejected(call: ApiCall): Promise<boolean> {
     path: expandPath(template, call.values),
     ...(call.body === '' ? {} : { body: call.body, contentType: call.contentType }),
   }
-  return session.request({ ...request, consent: consentTo(request, 'change it'), purpose: 'change it' }).then(
+  return session.request({ ...request, consent: consentTo(request, 'test write'), purpose: 'test write' }).then(
     () => false,
     (error: unknown) => isAppError(error) && error.body.reason === 'ProtectedContext',
   )

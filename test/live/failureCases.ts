@@ -166,11 +166,11 @@ const podFailures: readonly FailureCase[] = [
   failureCase(
     'out of memory',
     'memory',
-    'Container app of Pod hungry runs out of memory',
-    'Pod/hungry',
-    [pod('hungry')],
+    'Container app of Pod oom runs out of memory',
+    'Pod/oom',
+    [pod('oom')],
     patchStatus(
-      'pod/hungry',
+      'pod/oom',
       containerStatus('Running', {
         state: { waiting: { reason: 'CrashLoopBackOff' } },
         lastState: { terminated: { exitCode: 137, reason: 'OOMKilled' } },
@@ -188,15 +188,15 @@ const podFailures: readonly FailureCase[] = [
   failureCase('resources', 'scheduling', 'No node has enough cpu', 'Deployment/huge', [
     workload('huge', { resources: { requests: { cpu: '9000' } } }),
   ]),
-  failureCase('node selector', 'scheduling', /^No node matches the node selector/, 'Deployment/picky', [
-    workload('picky', {}, { nodeSelector: { disk: 'tape' } }),
+  failureCase('node selector', 'scheduling', /^No node matches the node selector/, 'Deployment/unschedulable', [
+    workload('unschedulable', {}, { nodeSelector: { disk: 'tape' } }),
   ]),
   failureCase(
     'missing PVC',
     'missing',
     'PersistentVolumeClaim absent not found',
     'PersistentVolumeClaim/absent',
-    [workload('homeless', {}, pvcVolume('absent'))],
+    [workload('no-pvc', {}, pvcVolume('absent'))],
   ),
   failureCase('missing StorageClass', 'missing', 'StorageClass gold not found', 'StorageClass/gold', [
     object('v1', 'PersistentVolumeClaim', 'data', {
@@ -224,7 +224,7 @@ const podFailures: readonly FailureCase[] = [
   ),
   failureCase('missing ConfigMap', 'missing', 'ConfigMap settings not found', 'ConfigMap/settings', [
     workload(
-      'unset',
+      'no-config',
       { volumeMounts: [{ name: 'a', mountPath: '/etc/app' }] },
       { volumes: [{ name: 'a', configMap: { name: 'settings' } }] },
       { labels: unmanaged },
@@ -260,7 +260,7 @@ const admissionFailures: readonly FailureCase[] = [
     workload('worker', {}, { serviceAccountName: 'robot' }),
   ]),
   failureCase('quota', 'quota', 'ResourceQuota no-pods blocks new Pods', 'ResourceQuota/no-pods', [
-    workload('over', {}, {}, { kind: 'StatefulSet', ...inNamespace('limited') }),
+    workload('over-quota', {}, {}, { kind: 'StatefulSet', ...inNamespace('limited') }),
   ]),
   failureCase('LimitRange', 'limitRange', 'LimitRange small denies new Pods', 'LimitRange/small', [
     workload('large', { resources: { limits: { memory: '1Gi' } } }, {}, inNamespace('ranged')),

@@ -19,7 +19,7 @@ export interface PodUsage {
 }
 
 const approvalAnnotation = {
-  'api-approved.kubernetes.io': 'unapproved, it stands in for a metrics server in tests',
+  'api-approved.kubernetes.io': 'unapproved, emulates a metrics server in tests',
 }
 
 function buildCrd(plural: string, kind: string, scope: 'Cluster' | 'Namespaced'): object {
@@ -141,7 +141,7 @@ async function createService(cluster: Cluster, address: string, port: number): P
       apiVersion: 'v1',
       kind: 'Pod',
       metadata: pod,
-      spec: { schedulerName: 'nobody', containers: [{ name: 'prometheus', image: 'prometheus:3' }] },
+      spec: { schedulerName: 'no-such-scheduler', containers: [{ name: 'prometheus', image: 'prometheus:3' }] },
     },
     {
       apiVersion: 'v1',

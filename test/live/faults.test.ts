@@ -99,7 +99,7 @@ async function clear(): Promise<void> {
 let createdCount = 0
 /** Creates a ConfigMap, bypassing the proxy. */
 async function createConfigMap(): Promise<string> {
-  const name = `made-${++createdCount}`
+  const name = `created-${++createdCount}`
   const { code, stderr } = await cluster.kubectl([
     'create',
     'configmap',
@@ -243,7 +243,7 @@ describe('persistent errors', () => {
     reportFigure('recovery.login', await waitForRecovery(name), 'ms', '<= 5000')
   })
 
-  it('403: denied, with verb, resource and scope', async () => {
+  it('403: reports the denied verb, resource and scope', async () => {
     await reconnectWithFaults({ action: 'status', status: 403, match: configMapRequests })
     const { error } = await waitForPhase('denied')
     expect(error.resource).toBe('list configmaps in all namespaces')
@@ -310,9 +310,9 @@ describe('while one watch is stalled', () => {
     await new Promise(resolve => setTimeout(resolve, 4000))
     const requests = ((await proxy.stats()).requests[path] ?? 0) - requestsBefore
     // One request every two seconds, plus one for the renewal of idle watches.
-    const limit = Math.floor((performance.now() - since) / 2000) + 1
-    reportFigure('throttled.requests', requests, 'in 4 s', `<= ${limit}`)
-    expect(requests).toBeLessThanOrEqual(limit)
+    const maxRequests = Math.floor((performance.now() - since) / 2000) + 1
+    reportFigure('throttled.requests', requests, 'in 4 s', `<= ${maxRequests}`)
+    expect(requests).toBeLessThanOrEqual(maxRequests)
     expectRowsKept()
     await clear()
     reportFigure('recovery.throttled', await waitForRecovery(await createConfigMap()), 'ms', '<= 5000')

@@ -40,8 +40,8 @@ const declarations: readonly (readonly [string, string, boolean])[] = [
   ['a path with an empty segment', hook({ path: '/a//b' }), false],
   ['a path segment that is not a DNS name', hook({ path: '/A' }), false],
   ['a path with a trailing slash', hook({ path: '/a/b/' }), true],
-  ['a name of two parts', hook({ name: 'a.b' }), false],
-  ['a name of three parts', hook({ name: 'a.b.c' }), true],
+  ['a name with two segments', hook({ name: 'a.b' }), false],
+  ['a name with three segments', hook({ name: 'a.b.c' }), true],
   ['* combined with another operation', hook({ operations: '["*", CREATE]' }), false],
   ['a timeout of 31 seconds', hook({ timeout: 31 }), false],
   ['a timeout of 30 seconds', hook({ timeout: 30 }), true],
@@ -54,8 +54,8 @@ const declarations: readonly (readonly [string, string, boolean])[] = [
     hook({ conditions: '[{name: c, expression: "true"}, {name: c, expression: "true"}]' }),
     false,
   ],
-  ['a message of two lines', policy('{expression: "1 == 2", message: "a\\nb"}'), false],
-  ['an unknown reason', policy('{expression: "1 == 2", reason: Unheard}'), false],
+  ['a multiline message', policy('{expression: "1 == 2", message: "a\\nb"}'), false],
+  ['an unknown reason', policy('{expression: "1 == 2", reason: Bogus}'), false],
   ['reason Unauthorized', policy('{expression: "1 == 2", reason: Unauthorized}'), false],
   ['reason Forbidden', policy('{expression: "1 == 2", reason: Forbidden}'), true],
   ['a policy that checks nothing', policy(''), false],
@@ -82,23 +82,23 @@ function hook(options: WebhookOptions): string {
     conditions = '[]',
   } = options
   const client = url === undefined ? `{service: {namespace: a, name: b, path: "${path}"}}` : `{url: "${url}"}`
-  return `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: tried}, webhooks: [{name: ${name}, clientConfig: ${client}, sideEffects: None, admissionReviewVersions: [v1], timeoutSeconds: ${timeout}, matchConditions: ${conditions}, rules: [{operations: ${operations}, apiGroups: [""], apiVersions: [v1], resources: [configmaps]}]}]}`
+  return `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: example}, webhooks: [{name: ${name}, clientConfig: ${client}, sideEffects: None, admissionReviewVersions: [v1], timeoutSeconds: ${timeout}, matchConditions: ${conditions}, rules: [{operations: ${operations}, apiGroups: [""], apiVersions: [v1], resources: [configmaps]}]}]}`
 }
 
 function policy(validation: string): string {
-  return `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: tried}, spec: {matchConstraints: {resourceRules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [configmaps]}]}, validations: [${validation}]}}`
+  return `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: example}, spec: {matchConstraints: {resourceRules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [configmaps]}]}, validations: [${validation}]}}`
 }
 
 function binding(actions: string): string {
-  return `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: tried}, spec: {policyName: p, validationActions: ${actions}}}`
+  return `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: example}, spec: {policyName: p, validationActions: ${actions}}}`
 }
 
 it('flags exactly the declarations that the server rejects', async () => {
   const cases = declarations.map(([title, yaml, isValid], index) => {
-    const name = `tried-${index}`
-    return { title, yaml: yaml.replace('name: tried', `name: ${name}`), isValid, name }
+    const name = `example-${index}`
+    return { title, yaml: yaml.replace('name: example', `name: ${name}`), isValid, name }
   })
-  const file = join(cluster.dir, 'tried.yaml')
+  const file = join(cluster.dir, 'example.yaml')
   await writeFile(file, cases.map(({ yaml }) => yaml).join('\n---\n'))
   const reported = await getFindings('--snapshot', file)
   const rejectionIds = ['declaration-refused', 'address-refused', 'service-path-odd']
@@ -131,7 +131,7 @@ it.each([
   await expect
     .poll(
       async () =>
-        (await cluster.kubectl(['run', 'p', '--image=a', `--labels=take=${name}`, '--dry-run=server']))
+        (await cluster.kubectl(['run', 'p', '--image=a', `--labels=policy=${name}`, '--dry-run=server']))
           .stderr,
     )
     .toEqual(isAtomic ? expect.stringContaining('may not mutate atomic') : '')
@@ -150,7 +150,7 @@ metadata: {name: ${name}}
 spec:
   failurePolicy: Fail
   reinvocationPolicy: Never
-  matchConstraints: {objectSelector: {matchLabels: {take: ${name}}}, resourceRules: ${rule('pods')}}
+  matchConstraints: {objectSelector: {matchLabels: {policy: ${name}}}, resourceRules: ${rule('pods')}}
   mutations: [{patchType: ApplyConfiguration, applyConfiguration: {expression: '${expression}'}}]
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -161,7 +161,7 @@ spec: {policyName: ${name}}
 }
 
 it('reports failing webhook calls, failing expressions and mutations of atomic lists', async () => {
-  const { caBundle } = { caBundle: Buffer.from(cluster.webhook.caPem).toString('base64') }
+  const caBundle = Buffer.from(cluster.webhook.caPem).toString('base64')
   await cluster.apply(configuration(caBundle))
   // Wait until the server has counted a failed webhook call and rejects the mutation.
   await expect

@@ -63,7 +63,7 @@ export function sendEcho(port: number, bytes: Buffer, { stayOpen = false } = {})
   const chunks: Buffer[] = []
   let received = 0
   const socket = connect(port, '127.0.0.1', () => socket.write(bytes))
-  socket.setTimeout(idleTimeoutMs, () => socket.destroy(new Error(`nothing came for ${idleTimeoutMs} ms`)))
+  socket.setTimeout(idleTimeoutMs, () => socket.destroy(new Error(`no data received for ${idleTimeoutMs} ms`)))
   socket.on('data', chunk => {
     chunks.push(chunk)
     received += chunk.byteLength
@@ -82,7 +82,7 @@ export function sendEcho(port: number, bytes: Buffer, { stayOpen = false } = {})
 /** Sends a GET request to a local port and parses the JSON response. */
 export async function getJson(port: number): Promise<unknown> {
   const outgoing = request({ host: '127.0.0.1', port, path: '/', agent: false, timeout: idleTimeoutMs })
-  outgoing.on('timeout', () => outgoing.destroy(new Error(`no answer in ${idleTimeoutMs} ms`)))
+  outgoing.on('timeout', () => outgoing.destroy(new Error(`no response in ${idleTimeoutMs} ms`)))
   outgoing.end()
   const [response] = (await once(outgoing, 'response')) as [AsyncIterable<Buffer>]
   const chunks: Buffer[] = []

@@ -66,12 +66,12 @@ spec:
 ---
 apiVersion: v1
 kind: Service
-metadata: {name: elsewhere, namespace: default}
+metadata: {name: external, namespace: default}
 spec: {type: ExternalName, externalName: db.example.org}
 ---
 apiVersion: v1
 kind: Service
-metadata: {name: by-hand, namespace: default}
+metadata: {name: no-selector, namespace: default}
 spec: {ports: [{name: page, port: 80}]}
 ---
 apiVersion: batch/v1
@@ -147,18 +147,18 @@ describe('forward targets', () => {
     await cluster.apply(`
 apiVersion: discovery.k8s.io/v1
 kind: EndpointSlice
-metadata: {name: by-hand-1, namespace: default, labels: {kubernetes.io/service-name: by-hand}}
+metadata: {name: no-selector-1, namespace: default, labels: {kubernetes.io/service-name: no-selector}}
 addressType: IPv4
 ports: [{name: page, port: 8080, protocol: TCP}]
 endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, namespace: default}}]
 `)
-    const started = await startForward(direct, ref('', 'services', 'by-hand'), '80')
+    const started = await startForward(direct, ref('', 'services', 'no-selector'), '80')
     expect(await getJson(localPortOf(started))).toMatchObject({ port: 8080, pod: `default/${stdout}` })
     await removeForward(started.id)
   })
 
   it.each([
-    ['an ExternalName Service', ref('', 'services', 'elsewhere'), /ExternalName for db\.example\.org/],
+    ['an ExternalName Service', ref('', 'services', 'external'), /ExternalName for db\.example\.org/],
     ['a CronJob', ref('batch', 'cronjobs', 'nightly'), /does not run Pods directly/],
     ['an object without a selector', ref('', 'serviceaccounts', 'default'), /has no Pod selector/],
     ['a port that a Service does not have', service, /has no port 81\. Available ports: 80 \(page\)/],
@@ -268,7 +268,7 @@ it('randomly dropped connections neither hang nor leak', async () => {
   await openContext(proxied)
   const started = await startForward(proxied, web, String(portOf(echo)))
   await waitForForward(started.id, ({ pod }) => pod !== '')
-  const outcomes = { whole: 0, cut: 0, wrong: 0 }
+  const outcomes = { intact: 0, dropped: 0, corrupted: 0 }
   const controller = new AbortController()
   const rounds = Number(process.env.GATEHOUSE_FORWARD_CUTS ?? (isSoak ? 8 : 4))
   const pauses = randomBytes(rounds, Number(process.env.GATEHOUSE_STREAM_SEED ?? 1))
@@ -283,13 +283,13 @@ it('randomly dropped connections neither hang nor leak', async () => {
     while (!controller.signal.aborted) {
       const bytes = randomBytes(300_000, seed)
       const received = await sendEcho(localPortOf(started), bytes).response.catch(() => null)
-      outcomes[received === null ? 'cut' : received.equals(bytes) ? 'whole' : 'wrong'] += 1
+      outcomes[received === null ? 'dropped' : received.equals(bytes) ? 'intact' : 'corrupted'] += 1
       if (received === null) await new Promise(resolve => setTimeout(resolve, 20))
     }
   }
   await Promise.all([cuts, ...[1, 2, 3, 4, 5].map(client)])
-  expect(outcomes.wrong).toBe(0)
-  expect(outcomes.cut).toBeGreaterThan(0)
+  expect(outcomes.corrupted).toBe(0)
+  expect(outcomes.dropped).toBeGreaterThan(0)
   const bytes = randomBytes(300_000, 9)
   const echoSucceeds = async (): Promise<boolean> =>
     (await sendEcho(localPortOf(started), bytes).response.catch(() => null))?.equals(bytes) === true

@@ -22,7 +22,7 @@ describe('health on the realistic cluster', () => {
     cluster = sharedCluster()
   })
 
-  async function health(
+  async function runHealth(
     args: string,
     user: ClusterUser = 'admin',
   ): Promise<Report & { code: number | null }> {
@@ -35,7 +35,7 @@ describe('health on the realistic cluster', () => {
   }
 
   it('finds nothing wrong, and does not read Secrets or ConfigMaps', async () => {
-    const { code, items, skipped } = await health('-A')
+    const { code, items, skipped } = await runHealth('-A')
     expect(items.filter(item => item.health !== 'healthy' && item.health !== 'none')).toEqual([])
     expect({ code, skipped }).toEqual({ code: 0, skipped: [] })
     const kinds = items.map(({ object }) => object.kind)
@@ -44,7 +44,7 @@ describe('health on the realistic cluster', () => {
   })
 
   it('checks the readable namespace and reports the forbidden kinds', async () => {
-    const { code, items, skipped } = await health('-A', 'team')
+    const { code, items, skipped } = await runHealth('-A', 'team')
     expect(new Set(items.map(({ object }) => object.namespace))).toEqual(new Set(['shop']))
     expect(skipped.map(({ resource }) => resource)).toEqual(expect.arrayContaining(['nodes', 'pods']))
     expect(code).toBe(3)
@@ -71,7 +71,7 @@ describe('health on the realistic cluster', () => {
           'gateway.networking.k8s.io/v1/httproutes',
         ],
       ]) {
-        const { items } = await health(`${path.split('/')[2]} -A`)
+        const { items } = await runHealth(`${path.split('/')[2]} -A`)
         const stream = open(path)
         const states = new Map<string, string>()
         await stream.until(frame => {
@@ -106,7 +106,7 @@ describe('health on the realistic cluster', () => {
       ])
       const { rows } = await databases.until(frame => frame.rows[0]?.health?.state === 'degraded')
       expect(rows[0]?.cells.at(-1)).toBe('2/2, DiskFailed')
-      expect((await health('database orders -n data')).code).toBe(1)
+      expect((await runHealth('database orders -n data')).code).toBe(1)
       const restore = ['patch', 'database', 'orders', '-n', 'data', '--subresource=status', '--type=merge']
       await cluster.kubectl([...restore, '-p', JSON.stringify({ status })])
       await databases.until(frame => frame.rows[0]?.health?.state === 'healthy')

@@ -114,7 +114,7 @@ describe('releases installed by helm', () => {
       resources: { limits: null, requests: { cpu: null, 'ephemeral-storage': null } },
       logLevel: ['a'],
       autoscaling: { enabled: {} },
-    }).catch(() => 'the ConfigMap is invalid, so the release is stored as failed')
+    }).catch(() => undefined)
     expect((await fetchLatest(release)).status).toBe('failed')
     await expectEqualToHelm(release)
   })

@@ -26,7 +26,7 @@ const openSockets = new Set<Socket>()
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  folder = await mkdtemp(join(tmpdir(), 'gatehouse-contacts-'))
+  folder = await mkdtemp(join(tmpdir(), 'gatehouse-lazy-connections-'))
   pluginLog = join(folder, 'runs')
   await writeFile(pluginLog, '')
   silent = createServer(socket => {

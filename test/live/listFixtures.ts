@@ -21,7 +21,7 @@ export const removedObjects = ['configmap/leaves', 'service/leaves', 'ingress/le
 
 export function buildManifests(name: 'before' | 'after'): string {
   const version = versions[name]
-  const objectNames = name === 'before' ? ['stays', 'leaves'] : ['stays', 'came']
+  const objectNames = name === 'before' ? ['stays', 'leaves'] : ['stays', 'added']
   return [...objectNames.flatMap(object => namespaced(object, version)), ...clusterWide(version)].join(
     '\n---',
   )
@@ -127,13 +127,13 @@ apiVersion: v1
 kind: Event
 metadata: ${metadata}
 involvedObject: {kind: Pod, name: ${name}, namespace: lists, fieldPath: "spec.containers{main}"}
-reason: Told
+reason: Tested
 message: "the first line of ${oil}\\nand a second"
 type: Warning
 count: ${replicas}
 firstTimestamp: "2026-01-01T00:00:00Z"
 lastTimestamp: "2026-01-02T00:00:00Z"
-source: {component: teller, host: node-1}`,
+source: {component: test, host: node-1}`,
   ]
 }
 

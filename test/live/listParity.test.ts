@@ -74,10 +74,8 @@ it('lists still match after many random changes', async () => {
   let changes = 0
   // A busy machine needs more rounds. Each has its own namespace and seeds.
   for (let round = 1; changes < minChanges; round++) {
-    const [kinds, options] = [
-      ['pods', 'configmaps'] as const,
-      { rate: isSoak ? 250 : 50, seconds: 2, namespace: `churn-${round}` },
-    ]
+    const kinds = ['pods', 'configmaps'] as const
+    const options = { rate: isSoak ? 250 : 50, seconds: 2, namespace: `churn-${round}` }
     for (const counts of await Promise.all(
       kinds.map((kind, index) => cluster.churn({ ...options, kind, seed: 2 * round + index })),
     )) {

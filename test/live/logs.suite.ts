@@ -107,16 +107,16 @@ describe('a single Pod', () => {
     const prepare = `echo preparing; until [ -e '${release}' ]; do sleep 0.1; done`
     await createPod(cluster, 'later', {
       initContainers: [{ name: 'prepare', command: shell(prepare) }],
-      containers: [{ name: 'app', command: shell('echo begun; sleep 1000') }],
+      containers: [{ name: 'app', command: shell('echo started; sleep 1000') }],
     })
     await stream.until(update => update.sources[0]?.phase === 'waiting')
     await writeFile(release, '')
-    const frame = await stream.until(update => textsOf(update).includes('begun'))
+    const frame = await stream.until(update => textsOf(update).includes('started'))
     expect(frame.sources.map(({ container }) => container)).toEqual(['app'])
     stream.close()
     const all = open(objectTarget('pods', 'later'), { isAll: true })
     const both = await all.stream.until(update => textsOf(update).length === 2)
-    expect(textsOf(both)).toEqual(['preparing', 'begun'])
+    expect(textsOf(both)).toEqual(['preparing', 'started'])
     expect(both.sources.map(({ kind }) => kind)).toEqual(['init', 'container'])
     all.stream.close()
   })
@@ -198,8 +198,7 @@ it('neither loses nor repeats lines across repeated disconnects', {
   let faults = 0
   while ((stream.value?.sources[0]?.lines ?? 0) < lineCount && faults < lineCount / 100) {
     await new Promise(resolve => setTimeout(resolve, 100 + random() * 900))
-    const kind = random()
-    if (kind < 0.7) await proxy.cut()
+    if (random() < 0.7) await proxy.cut()
     else
       await proxy.addFault({ action: 'status', status: 503, count: 1, match: { path: '/pods/counting/log' } })
     faults++
@@ -237,7 +236,7 @@ it('accounts for every line at 50,000 lines per second, in bounded memory', {
   reportFigure('logs.accounted', `${frame.buffered + frame.dropped}/${count}`, 'lines', 'all')
   reportFigure('logs.memory', Math.round(frame.bytes / 2 ** 20), 'MiB', '<= 64')
   console.log(
-    `held ${frame.buffered}, dropped ${frame.dropped}; main’s longest turn ${loop.longestTask.toFixed(0)} ms of processor, ${loop.longestDelay.toFixed(0)} ms by the clock; ${(loop.cpu * 100).toFixed(0)} % of a core`,
+    `buffered ${frame.buffered}, dropped ${frame.dropped}; longest main process task: ${loop.longestTask.toFixed(0)} ms CPU time, ${loop.longestDelay.toFixed(0)} ms wall time; ${(loop.cpu * 100).toFixed(0)} % of a core`,
   )
   expect(frame.buffered + frame.dropped).toBe(count)
   expect(frame.bytes).toBeLessThanOrEqual(64 * 2 ** 20)

@@ -128,9 +128,9 @@ export function counterCommand(count: number, perSecond: number, width = 0): rea
     const [count, rate, width] = [${count}, ${perSecond}, ${width}]
     const pad = 'x'.repeat(width)
     let next = 1
-    const began = performance.now()
+    const startedAt = performance.now()
     const tick = () => {
-      const due = Math.min(count, Math.floor((performance.now() - began) / 1000 * rate))
+      const due = Math.min(count, Math.floor((performance.now() - startedAt) / 1000 * rate))
       let text = ''
       for (; next <= due; next++) text += 'n ' + next + ' ' + pad + '\\n'
       if (text !== '') require('node:fs').writeSync(1, text)

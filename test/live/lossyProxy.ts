@@ -27,7 +27,7 @@ export async function startLossyProxy(cluster: Cluster): Promise<LossyProxy> {
   const writes: string[] = []
   let nextFault: {
     readonly path: string
-    readonly action: 'dropResponse' | 'drop' | 'hold'
+    readonly action: 'dropResponse' | 'dropRequest' | 'stall'
     readonly onStalled?: () => void
   } | null = null
   const handle = (incoming: IncomingMessage, outgoing: ServerResponse): void => {
@@ -35,18 +35,18 @@ export async function startLossyProxy(cluster: Cluster): Promise<LossyProxy> {
     const isWrite = method !== 'GET' && !url.includes('dryRun=All') && !url.includes('reviews')
     const fault = isWrite && nextFault !== null && url.includes(nextFault.path) ? nextFault : null
     if (fault !== null) nextFault = null
-    if (fault?.action === 'drop') {
+    if (fault?.action === 'dropRequest') {
       incoming.socket.destroy()
       return
     }
-    if (fault?.action === 'hold') {
+    if (fault?.action === 'stall') {
       fault.onStalled?.()
       return
     }
     if (isWrite) writes.push(`${method} ${url.split('?')[0]}`)
     const upstream = request(
       {
-        ...{ host: target.hostname, port: target.port, method, path: url, ca: cluster.caPem },
+        host: target.hostname, port: target.port, method, path: url, ca: cluster.caPem,
         headers: { ...headers, host: target.host, authorization: `Bearer ${users[0].user.token}` },
       },
       response => {
@@ -69,18 +69,18 @@ export async function startLossyProxy(cluster: Cluster): Promise<LossyProxy> {
   const server = createServer(handle)
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   const { port } = server.address() as AddressInfo
-  const kubeconfig = `${cluster.dir}/thief-${port}.kubeconfig`
+  const kubeconfig = `${cluster.dir}/lossy-proxy-${port}.kubeconfig`
   writeFileSync(kubeconfig, buildKubeconfig(port), { mode: 0o600 })
   return {
-    ...{ kubeconfig, writes },
+    kubeconfig, writes,
     dropNextResponse: path => {
       nextFault = { path, action: 'dropResponse' }
     },
     dropNextRequest: path => {
-      nextFault = { path, action: 'drop' }
+      nextFault = { path, action: 'dropRequest' }
     },
     stallNextRequest: (path, onStalled) => {
-      nextFault = { path, action: 'hold', onStalled }
+      nextFault = { path, action: 'stall', onStalled }
     },
     stop: () => {
       server.closeAllConnections()
@@ -91,9 +91,9 @@ export async function startLossyProxy(cluster: Cluster): Promise<LossyProxy> {
 
 function buildKubeconfig(port: number): string {
   return JSON.stringify({
-    ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'thief' },
-    clusters: [{ name: 'thief', cluster: { server: `http://127.0.0.1:${port}` } }],
-    users: [{ name: 'thief', user: {} }],
-    contexts: [{ name: 'thief', context: { cluster: 'thief', user: 'thief', namespace: 'default' } }],
+    apiVersion: 'v1', kind: 'Config', 'current-context': 'lossy-proxy',
+    clusters: [{ name: 'lossy-proxy', cluster: { server: `http://127.0.0.1:${port}` } }],
+    users: [{ name: 'lossy-proxy', user: {} }],
+    contexts: [{ name: 'lossy-proxy', context: { cluster: 'lossy-proxy', user: 'lossy-proxy', namespace: 'default' } }],
   })
 }

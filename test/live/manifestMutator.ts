@@ -38,18 +38,9 @@ function replaceAt(value: Json, [key, ...rest]: Path, replacement: Json | undefi
 const badNumbers = [-1, 0, 1, 2, 101, 1000, 70_000, 2_000_000_000]
 
 const badTexts = (text: string): readonly string[] => [
-  ...['', text.toUpperCase(), text.toLowerCase(), text.slice(1), text.slice(0, -1), `${text}x`, `${text}0`],
-  ...[
-    `${text} `,
-    `-${text}`,
-    `${text}_1`,
-    `${text}.`,
-    `/${text}`,
-    `../${text}`,
-    `${text}:1`,
-    `${text} ${text}`,
-  ],
-  ...[text.padEnd(20, 'a'), text.padEnd(64, 'a'), text.padEnd(260, 'a'), 'Unknown', '0', '0.5', '150%', '*'],
+  '', text.toUpperCase(), text.toLowerCase(), text.slice(1), text.slice(0, -1), `${text}x`, `${text}0`,
+  `${text} `, `-${text}`, `${text}_1`, `${text}.`, `/${text}`, `../${text}`, `${text}:1`, `${text} ${text}`,
+  text.padEnd(20, 'a'), text.padEnd(64, 'a'), text.padEnd(260, 'a'), 'Unknown', '0', '0.5', '150%', '*',
 ]
 
 const fieldName = (path: Path): string => String(path.findLast(key => typeof key === 'string'))

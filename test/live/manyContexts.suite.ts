@@ -11,10 +11,10 @@ import { reportFigure } from './figures.ts'
 import { phasesOf, type RunningApp, startGatehouse, tableViewParams } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
-const healthy = ['well-1', 'well-2', 'well-3'] as const
+const healthy = ['healthy-1', 'healthy-2', 'healthy-3'] as const
 const failing = Array.from({ length: 17 }, (_, index) => {
   const failures: readonly FailureMode[] = ['silent', 'refusing', 'unauthorized', 'hungPlugin']
-  return { name: `sick-${index}`, failure: failures[index % failures.length]! }
+  return { name: `failing-${index}`, failure: failures[index % failures.length]! }
 })
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const rounds = isSoak ? 7 : 1
@@ -70,7 +70,7 @@ it('17 failing contexts do not delay three healthy ones', async () => {
   try {
     const ids = failing.map(({ name }) => idOf(withFailures, name))
     for (const context of ids) await withFailures.client.call('contexts.open', { context })
-    for (const app of [baseline, withFailures]) await timeToRows(app, 'well-1')
+    for (const app of [baseline, withFailures]) await timeToRows(app, 'healthy-1')
     const baselineTimes: number[] = []
     const failureTimes: number[] = []
     for (let round = 0; round < rounds; round++)
@@ -80,7 +80,7 @@ it('17 failing contexts do not delay three healthy ones', async () => {
       }
     const ratio = median(failureTimes) / median(baselineTimes)
     reportFigure('many.alone', Math.round(median(baselineTimes)), 'ms', 'report')
-    reportFigure('many.beside-17-sick', Math.round(median(failureTimes)), 'ms', 'report')
+    reportFigure('many.with-17-failing', Math.round(median(failureTimes)), 'ms', 'report')
     reportBudget('many.healthy-delay', ratio, 'times', 2)
     const sessions = withFailures.client.open('contexts.sessions', {})
     const states = await sessions.until(all =>

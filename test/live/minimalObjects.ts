@@ -26,7 +26,7 @@ const container = { name: 'main', image: 'example.invalid/none', command: ['/bin
 /** Unschedulable, so that no image is pulled and nothing runs. */
 const podSpec = {
   containers: [container],
-  nodeSelector: { nowhere: 'yes' },
+  nodeSelector: { unschedulable: 'true' },
   terminationGracePeriodSeconds: 0,
 }
 const template = { metadata: { labels: { app: 'op' } }, spec: podSpec }
@@ -35,7 +35,7 @@ const unmatchedRule = {
   apiGroups: ['example.com'],
   apiVersions: ['v1'],
   operations: ['CREATE'],
-  resources: ['nothings'],
+  resources: ['placeholders'],
 }
 const claim = {
   accessModes: ['ReadWriteOnce'],
@@ -74,12 +74,7 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   '/endpoints': () => ({ subsets: [] }),
   '/events': (_version, { namespace, pod }) => ({
     involvedObject: { kind: 'Pod', namespace, name: pod.name, apiVersion: 'v1' },
-    ...{
-      reason: 'Tested',
-      message: 'made by a test',
-      type: 'Normal',
-      reportingComponent: 'example.com/test',
-    },
+    reason: 'Tested', message: 'test event', type: 'Normal', reportingComponent: 'example.com/test',
     source: { component: 'test' },
   }),
   '/limitranges': () => ({ spec: { limits: [{ type: 'PersistentVolumeClaim', max: { storage: '9Ti' } }] } }),
@@ -88,14 +83,14 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   '/persistentvolumeclaims': () => ({ spec: claim }),
   '/persistentvolumes': () => ({
     spec: {
-      ...{ capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], storageClassName: 'none' },
-      hostPath: { path: '/tmp/nowhere' },
+      capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], storageClassName: 'none',
+      hostPath: { path: '/tmp/unused' },
     },
   }),
   '/pods': () => ({ spec: podSpec }),
   '/podtemplates': () => ({ template }),
   '/replicationcontrollers': () => ({ spec: { replicas: 0, selector: { app: 'op' }, template } }),
-  '/resourcequotas': () => ({ spec: { hard: { 'count/nothings.example.com': '9' } } }),
+  '/resourcequotas': () => ({ spec: { hard: { 'count/placeholders.example.com': '9' } } }),
   '/secrets': () => ({ stringData: { password: 'hidden-value' } }),
   '/serviceaccounts': () => ({}),
   '/services': () => ({ spec: { ports: [{ port: 80 }], selector: { app: 'op' } } }),
@@ -111,7 +106,7 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
     const [plural = '', ...group] = name.split('.')
     return {
       spec: {
-        ...{ group: group.join('.'), scope: 'Namespaced' },
+        group: group.join('.'), scope: 'Namespaced',
         names: { plural, singular: plural, kind: `K${plural}`, listKind: `K${plural}List` },
         versions: [
           { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } },
@@ -126,14 +121,8 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   'apps/statefulsets': () => ({ spec: { replicas: 0, serviceName: 'op', selector, template } }),
   'events.k8s.io/events': (_version, { namespace, pod }) => ({
     regarding: { kind: 'Pod', namespace, name: pod.name, apiVersion: 'v1' },
-    ...{
-      reason: 'Tested',
-      note: 'made by a test',
-      type: 'Normal',
-      action: 'Test',
-      eventTime: '2026-01-01T00:00:00.000000Z',
-    },
-    ...{ reportingController: 'example.com/test', reportingInstance: 'test-1' },
+    reason: 'Tested', note: 'test event', type: 'Normal', action: 'Test', eventTime: '2026-01-01T00:00:00.000000Z',
+    reportingController: 'example.com/test', reportingInstance: 'test-1',
   }),
   'authentication.k8s.io/selfsubjectreviews': () => ({}),
   'authentication.k8s.io/tokenreviews': () => ({ spec: { token: 'none' } }),
@@ -169,9 +158,9 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   }),
   'certificates.k8s.io/podcertificaterequests': (_version, { pod }) => ({
     spec: {
-      ...{ signerName: 'example.com/op', podName: pod.name, podUID: pod.uid, stubPKCS10Request: requestDer },
-      ...{ serviceAccountName: pod.account.name, serviceAccountUID: pod.account.uid },
-      ...{ nodeName: pod.node.name, nodeUID: pod.node.uid, maxExpirationSeconds: 86_400 },
+      signerName: 'example.com/op', podName: pod.name, podUID: pod.uid, stubPKCS10Request: requestDer,
+      serviceAccountName: pod.account.name, serviceAccountUID: pod.account.uid,
+      nodeName: pod.node.name, nodeUID: pod.node.uid, maxExpirationSeconds: 86_400,
     },
   }),
   'networking.k8s.io/ingressclasses': () => ({ spec: { controller: 'example.com/op' } }),
@@ -214,11 +203,7 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   }),
   'admissionregistration.k8s.io/mutatingadmissionpolicies': () => ({
     spec: {
-      ...{
-        matchConstraints: { resourceRules: [unmatchedRule] },
-        reinvocationPolicy: 'Never',
-        failurePolicy: 'Ignore',
-      },
+      matchConstraints: { resourceRules: [unmatchedRule] }, reinvocationPolicy: 'Never', failurePolicy: 'Ignore',
       mutations: [{ patchType: 'ApplyConfiguration', applyConfiguration: { expression: 'Object{}' } }],
     },
   }),
@@ -231,12 +216,7 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   'coordination.k8s.io/leases': () => ({ spec: { holderIdentity: 'op' } }),
   'coordination.k8s.io/leasecandidates': () => ({
     spec: {
-      ...{
-        leaseName: 'op',
-        binaryVersion: '1.36.0',
-        emulationVersion: '1.36.0',
-        strategy: 'OldestEmulationVersion',
-      },
+      leaseName: 'op', binaryVersion: '1.36.0', emulationVersion: '1.36.0', strategy: 'OldestEmulationVersion',
     },
   }),
   'node.k8s.io/runtimeclasses': () => ({ handler: 'op' }),
@@ -250,7 +230,7 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   }),
   'resource.k8s.io/resourceslices': (version, { name, pod }) => ({
     spec: {
-      ...{ driver: 'op.example.com', nodeName: pod.node.name },
+      driver: 'op.example.com', nodeName: pod.node.name,
       pool: { name, generation: 1, resourceSliceCount: 1 },
       devices: [version === 'v1beta1' ? { name: 'one', basic: {} } : { name: 'one' }],
     },
@@ -265,7 +245,7 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   }),
   'internal.apiserver.k8s.io/storageversions': () => ({ spec: {} }),
   'storagemigration.k8s.io/storageversionmigrations': () => ({
-    spec: { resource: { group: 'example.com', resource: 'nothings' } },
+    spec: { resource: { group: 'example.com', resource: 'placeholders' } },
   }),
 }
 

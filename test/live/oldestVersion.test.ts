@@ -14,7 +14,7 @@ const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 beforeAll(async () => {
   server = await startOldServer()
   await kubectl(['create', 'namespace', 'old'])
-  const names = Array.from({ length: 900 }, (_, index) => `made-${String(index).padStart(4, '0')}`)
+  const names = Array.from({ length: 900 }, (_, index) => `item-${String(index).padStart(4, '0')}`)
   await apply(names.map(name => configMap(name, Number(name.slice(5)) % 2 === 0 ? 'even' : 'odd')))
   app = await startGatehouse({ kubeconfig: server.kubeconfig })
   context = (await app.openContext()).id
@@ -73,11 +73,11 @@ it('lists 900 objects in pages like kubectl, then watches them', async () => {
   reportFigure('old.complete', Math.round(performance.now() - startedAt), 'ms', '<= 5000')
   expect(await diffWithKubectl(view, 'configmaps')).toEqual([])
   const changedAt = performance.now()
-  await kubectl(['create', 'configmap', 'made-later', '-n', 'old'])
-  await kubectl(['delete', 'configmap', 'made-0000', '-n', 'old'])
+  await kubectl(['create', 'configmap', 'item-later', '-n', 'old'])
+  await kubectl(['delete', 'configmap', 'item-0000', '-n', 'old'])
   await view.stream.until(() => {
     const names = new Set(view.receiver.window().map(({ name }) => name))
-    return names.has('made-later') && !names.has('made-0000')
+    return names.has('item-later') && !names.has('item-0000')
   })
   reportFigure('old.change', Math.round(performance.now() - changedAt), 'ms', 'report')
   expect(await diffWithKubectl(view, 'configmaps')).toEqual([])

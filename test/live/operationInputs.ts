@@ -93,7 +93,7 @@ export function buildObject(
   const kind = operation.kind
   const object = buildManifest(operation, kind, { [key]: value }, { ...fixture.context, name })
   if (object === null)
-    throw new Error(`nobody says how an object of ${operation.group}/${operation.resource} is defined`)
+    throw new Error(`No manifest builder for ${operation.group}/${operation.resource}`)
   return object
 }
 
@@ -137,7 +137,7 @@ async function prepareSpecialCase(
     return toInput([['name', name]], await fixture.read(`/api/v1/namespaces/${name}`))
   if (subresource === 'token')
     return toInput([namespace, ['name', name]], {
-      ...{ apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest' },
+      apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest',
       spec: { audiences: ['example.com'], expirationSeconds: 600 },
     })
   if (resource !== 'pods' || subresource === '') return null
@@ -158,11 +158,7 @@ async function prepareSpecialCase(
     case 'eviction': {
       const targetName = await createUnscheduledPod(fixture)
       return toInput([namespace, ['name', targetName]], {
-        ...{
-          apiVersion: 'policy/v1',
-          kind: 'Eviction',
-          metadata: { name: targetName, namespace: context.namespace },
-        },
+        apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: targetName, namespace: context.namespace },
       })
     }
     default: {
@@ -186,9 +182,9 @@ async function prepareBinding(fixture: OperationFixture): Promise<Manifest> {
 async function createUnscheduledPod(fixture: OperationFixture): Promise<string> {
   const name = `op-${fixture.nextId()}`
   await fixture.create(`/api/v1/namespaces/${fixture.context.namespace}/pods`, {
-    ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { op: 'victim' } } },
+    apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { op: 'target' } },
     spec: {
-      ...{ schedulerName: 'nobody', terminationGracePeriodSeconds: 0 },
+      schedulerName: 'missing-scheduler', terminationGracePeriodSeconds: 0,
       containers: [{ name: 'main', image: 'example.invalid/none' }],
     },
   })

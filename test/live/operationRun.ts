@@ -86,7 +86,7 @@ async function waitForOutcome<Update, Value>(
   evaluate: (value: Value) => Outcome | null,
 ): Promise<Outcome> {
   const { promise, resolve, reject } = Promise.withResolvers<Outcome>()
-  const timer = setTimeout(() => reject(new Error(`nothing came of it in ${timeoutMs} ms`)), timeoutMs)
+  const timer = setTimeout(() => reject(new Error(`Timed out after ${timeoutMs} ms`)), timeoutMs)
   const check = (): void => {
     try {
       const value = state.take()

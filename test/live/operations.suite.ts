@@ -17,7 +17,7 @@ beforeAll(async () => {
   harness = await connectEngine(sharedCluster(), sharedCluster().kubeconfig)
   await harness.cluster.apply(operationObjects)
   await harness.cluster.apply(buildCsrManifests())
-  await eventually('pods run', async () => {
+  await eventually('the Pods are running', async () => {
     const phases = 'jsonpath={.items[*].status.phase}'
     const { stdout } = await harness.cluster.kubectl(['get', 'pods', '-n', ns, '-o', phases])
     return stdout.split(' ').filter(phase => phase === 'Running').length >= 6
@@ -89,7 +89,7 @@ const cases: readonly Case[] = [
       containers: {
         main: {
           image: 'shop:2',
-          env: { WHO: 'me', OLD: null },
+          env: { APP_NAME: 'shop', OLD: null },
           requests: { cpu: '15m' },
           limits: { memory: '' },
         },
@@ -99,14 +99,14 @@ const cases: readonly Case[] = [
     object => {
       const [container] = listAt(object, 'spec', 'template', 'spec', 'containers')
       expect(container).toMatchObject({ image: 'shop:2', resources: { requests: { cpu: '15m' } } })
-      expect(listAt(container, 'env')).toEqual([{ name: 'WHO', value: 'me' }])
+      expect(listAt(container, 'env')).toEqual([{ name: 'APP_NAME', value: 'shop' }])
       expect(at(container, 'resources', 'limits', 'memory')).toBeUndefined()
     },
   ),
   testCase(
-    { type: 'containers', containers: { main: { image: 'night:2' } } },
+    { type: 'containers', containers: { main: { image: 'nightly:2' } } },
     () => refTo('cronjobs.batch', 'nightly'),
-    object => expect(JSON.stringify(object)).toContain('night:2'),
+    object => expect(JSON.stringify(object)).toContain('nightly:2'),
   ),
   testCase({ type: 'rollBack', revision: 1 }, web, object => {
     const template = at(object, 'spec', 'template')
@@ -164,7 +164,7 @@ const cases: readonly Case[] = [
   testCase(
     { type: 'labels', changes: { team: 'blue', old: null } },
     () => refTo('configmaps', 'settings'),
-    object => expect(object?.metadata.labels).toEqual({ team: 'blue', kept: 'yes' }),
+    object => expect(object?.metadata.labels).toEqual({ team: 'blue', tier: 'web' }),
   ),
   testCase(
     { type: 'annotations', changes: { 'Test.dev/Note': 'any text: ✓' } },
@@ -177,9 +177,9 @@ const cases: readonly Case[] = [
     object => expect(at(listAt(object, 'spec', 'containers')[0], 'resources', 'requests', 'cpu')).toBe('20m'),
   ),
   testCase(
-    { type: 'containers', containers: { main: { image: 'lone:2' } } },
-    () => refTo('pods', 'lone'),
-    object => expect(textAt(listAt(object, 'spec', 'containers')[0], 'image')).toBe('lone:2'),
+    { type: 'containers', containers: { main: { image: 'standalone:2' } } },
+    () => refTo('pods', 'standalone'),
+    object => expect(textAt(listAt(object, 'spec', 'containers')[0], 'image')).toBe('standalone:2'),
   ),
   testCase(
     { type: 'token', audiences: ['test'], seconds: 600, boundPod: '' },
@@ -190,10 +190,10 @@ const cases: readonly Case[] = [
     },
   ),
   testCase(
-    { type: 'approve', reason: 'Known', message: '' },
+    { type: 'approve', reason: 'Verified', message: '' },
     () => harness.ref('certificatesigningrequests', 'good'),
     object =>
-      expect(listAt(object, 'status', 'conditions')).toMatchObject([{ type: 'Approved', reason: 'Known' }]),
+      expect(listAt(object, 'status', 'conditions')).toMatchObject([{ type: 'Approved', reason: 'Verified' }]),
   ),
   testCase(
     { type: 'deny', reason: '', message: 'unknown' },
@@ -219,13 +219,13 @@ const cases: readonly Case[] = [
     object => expect(at(object, 'spec', 'suspend')).toBe(false),
   ),
   testCase(
-    { type: 'trigger', jobName: 'by-hand' },
+    { type: 'trigger', jobName: 'manual-run' },
     () => refTo('cronjobs.batch', 'nightly'),
     async cronJob => {
-      const job = await harness.get(refTo('jobs.batch', 'by-hand'))
+      const job = await harness.get(refTo('jobs.batch', 'manual-run'))
       expect(job.metadata.annotations).toMatchObject({
         'cronjob.kubernetes.io/instantiate': 'manual',
-        note: 'kept',
+        note: 'from-template',
       })
       expect(job.metadata.ownerReferences).toMatchObject([
         { kind: 'CronJob', uid: cronJob?.metadata.uid, controller: true },
@@ -233,19 +233,19 @@ const cases: readonly Case[] = [
     },
   ),
   testCase(
-    { type: 'keys', set: { 'app.conf': new TextEncoder().encode('a: 1\r\n'), gone: null } },
+    { type: 'keys', set: { 'app.conf': new TextEncoder().encode('a: 1\r\n'), obsolete: null } },
     () => refTo('configmaps', 'settings'),
     object => {
       expect(at(object, 'data', 'app.conf')).toBe('a: 1\r\n')
-      expect(at(object, 'data', 'gone')).toBeUndefined()
-      expect(at(object, 'data', 'stays')).toBe('as it is')
+      expect(at(object, 'data', 'obsolete')).toBeUndefined()
+      expect(at(object, 'data', 'unchanged')).toBe('original value')
     },
   ),
   testCase(
     { type: 'evict', grace: 1 },
-    () => refTo('pods', 'lone'),
+    () => refTo('pods', 'standalone'),
     async () => {
-      await eventually('the pod is gone', async () => (await harness.find(refTo('pods', 'lone'))) === null)
+      await eventually('the pod is gone', async () => (await harness.find(refTo('pods', 'standalone'))) === null)
     },
   ),
   testCase(
@@ -257,21 +257,21 @@ const cases: readonly Case[] = [
     {
       type: 'deleteCollection',
       namespace: ns,
-      labelSelector: 'sort=waste',
+      labelSelector: 'type=temp',
       fieldSelector: '',
       propagation: 'Background',
       grace: -1,
     },
-    () => refTo('configmaps', 'waste-1'),
+    () => refTo('configmaps', 'temp-1'),
     async object => {
       expect(object).toBeNull()
-      expect(await harness.find(refTo('configmaps', 'waste-2'))).toBeNull()
+      expect(await harness.find(refTo('configmaps', 'temp-2'))).toBeNull()
       expect(await harness.find(refTo('configmaps', 'settings'))).not.toBeNull()
     },
   ),
   testCase(
     { type: 'removeFinalizers', finalizers: ['test.dev/hold'] },
-    () => refTo('configmaps', 'held'),
+    () => refTo('configmaps', 'with-finalizers'),
     object => expect(object?.metadata.finalizers).toEqual(['test.dev/other']),
   ),
 ]
@@ -323,7 +323,7 @@ it.each<[string, () => Operation, () => ObjectRef, RegExp]>([
   ],
   [
     'an invalid label value',
-    () => ({ type: 'labels', changes: { team: 'not so' } }),
+    () => ({ type: 'labels', changes: { team: 'has space' } }),
     web,
     /a valid label must be/,
   ],
@@ -359,14 +359,14 @@ it.each<[string, () => Operation, () => ObjectRef, RegExp]>([
   ],
   [
     'an unknown container',
-    () => ({ type: 'containers', containers: { nope: { image: 'x' } } }),
+    () => ({ type: 'containers', containers: { missing: { image: 'x' } } }),
     web,
-    /has no container nope\. Available containers: main/,
+    /has no container missing\. Available containers: main/,
   ],
   [
     'removing a missing finalizer',
-    () => ({ type: 'removeFinalizers', finalizers: ['no.such/one'] }),
-    () => refTo('configmaps', 'held'),
+    () => ({ type: 'removeFinalizers', finalizers: ['test.dev/missing'] }),
+    () => refTo('configmaps', 'with-finalizers'),
     /has no finalizer/,
   ],
 ])('rejects %s', async (_name, operation, target, pattern) => {
@@ -445,13 +445,13 @@ it.each<[string, () => Operation, () => ObjectRef, string]>([
   ],
   [
     'labeling',
-    () => ({ type: 'labels', changes: { kept: null, fresh: 'x' } }),
+    () => ({ type: 'labels', changes: { tier: null, added: 'x' } }),
     () => refTo('configmaps', 'settings'),
     'metadata',
   ],
   [
-    'a binary key',
-    () => ({ type: 'keys', set: { stays: binary } }),
+    'setting a binary key',
+    () => ({ type: 'keys', set: { unchanged: binary } }),
     () => refTo('configmaps', 'settings'),
     'data',
   ],

@@ -66,7 +66,7 @@ async function createOwnershipTree(namespace: string): Promise<void> {
   for (const [kind, name] of [
     ['deployments.apps', 'top'],
     ['configmaps', 'child'],
-    ['configmaps', 'elsewhere'],
+    ['configmaps', 'other-owner'],
   ] as const) {
     const object = await harness.get(harness.ref(kind, name, namespace))
     uids.set(name, object.metadata.uid ?? '')
@@ -82,15 +82,15 @@ async function createOwnershipTree(namespace: string): Promise<void> {
   const missingOwner = {
     apiVersion: 'v1',
     kind: 'ConfigMap',
-    name: 'never-was',
+    name: 'missing',
     uid: '00000000-0000-4000-8000-000000000000',
   }
   await setOwners(namespace, 'configmap', 'child', [top])
   await setOwners(namespace, 'gadget', 'grandchild', [configMap('child')])
   // Survives, because it has another owner.
-  await setOwners(namespace, 'secret', 'shared', [top, configMap('elsewhere')])
+  await setOwners(namespace, 'secret', 'shared', [top, configMap('other-owner')])
   // Is deleted, because its other owner does not exist.
-  await setOwners(namespace, 'secret', 'left', [top, missingOwner])
+  await setOwners(namespace, 'secret', 'stale-owner', [top, missingOwner])
   await eventually(
     'the Pods exist',
     async () => [...(await listObjectKeys(namespace))].filter(key => key.includes('/pods|')).length === 2,
@@ -124,11 +124,11 @@ it('warns that deleting a Job orphans its Pods by default', async () => {
     (
       await api().list(harness.ref('pods', 'x').resource, {
         namespace: 'default',
-        labelSelector: 'job-name=leaver',
+        labelSelector: 'job-name=report',
       })
     ).items
   await eventually('the Pod exists', async () => (await pods()).length === 1)
-  const target = harness.ref('jobs.batch', 'leaver', 'default')
+  const target = harness.ref('jobs.batch', 'report', 'default')
   const plan = await harness.plan(deleteOperation({ propagation: null }), target)
   expect(consequenceText(plan)).toMatch(
     /1 Pod will be orphaned\. The default propagation policy for a Job is Orphan/,
@@ -165,11 +165,11 @@ it("counts a namespace's objects, requires typed confirmation and explains a stu
   const remaining = explanation?.causes.find(({ text }) =>
     text.startsWith('Objects in the namespace still have finalizers'),
   )
-  expect(remaining?.refs.map(({ ref }) => ref.name)).toContain('held')
+  expect(remaining?.refs.map(({ ref }) => ref.name)).toContain('blocked')
   const broken = explanation?.causes.find(({ text }) => text.includes('API discovery failed'))
   expect(broken?.refs.map(({ ref }) => ref.name)).toEqual(['v1.broken.test.dev'])
   const blocked = await harness.engine.handlers['operations.stuck'](
-    { context: harness.context, ref: harness.ref('configmaps', 'held', 'full') },
+    { context: harness.context, ref: harness.ref('configmaps', 'blocked', 'full') },
     signal,
   )
   expect(blocked?.finalizers).toMatchObject([
@@ -178,9 +178,9 @@ it("counts a namespace's objects, requires typed confirmation and explains a stu
   // Unblock the deletion by removing the finalizer and the unavailable APIService.
   const finalizerPlan = await harness.plan(
     { type: 'removeFinalizers', finalizers: ['test.dev/hold'] },
-    harness.ref('configmaps', 'held', 'full'),
+    harness.ref('configmaps', 'blocked', 'full'),
   )
-  expect(finalizerPlan.confirmation?.text).toBe('held')
+  expect(finalizerPlan.confirmation?.text).toBe('blocked')
   expect(consequenceText(finalizerPlan)).toMatch(
     /If you remove the finalizer manually: Resources that the controller would clean up may be left behind/,
   )
@@ -196,7 +196,7 @@ it("counts a namespace's objects, requires typed confirmation and explains a stu
 it.each(['Background', 'Foreground', 'Orphan'] as const)(
   '%s deletion removes exactly the previewed objects',
   async propagation => {
-    const namespace = `goes-${propagation.toLowerCase()}`
+    const namespace = `delete-${propagation.toLowerCase()}`
     await createOwnershipTree(namespace)
     const target = harness.ref('deployments.apps', 'top', namespace)
     const preview: DeletionPreview = await harness.engine.handlers['operations.deletionPreview'](
@@ -241,11 +241,11 @@ it('reports forbidden kinds and marks the preview incomplete', async () => {
   await harness.cluster.apply(viewerObjects)
   const viewer = await connectEngine(harness.cluster, harness.cluster.userKubeconfig('viewer'))
   try {
-    await expect.poll(() => viewer.find(viewer.ref('configmaps', 'seen', 'default'))).not.toBeNull()
+    await expect.poll(() => viewer.find(viewer.ref('configmaps', 'readable', 'default'))).not.toBeNull()
     const preview = await viewer.engine.handlers['operations.deletionPreview'](
       {
         context: viewer.context,
-        targets: [viewer.ref('configmaps', 'seen', 'default')],
+        targets: [viewer.ref('configmaps', 'readable', 'default')],
         propagation: 'Background',
       },
       signal,
@@ -281,7 +281,8 @@ async function ownedBy(ref: ObjectRef) {
 
 it('warns of PVC data loss and requires typed confirmation when deleting its owner or the CRD', async () => {
   const gadget = harness.ref('gadgets.test.dev', 'g1', 'default')
-  const [accessModes, size] = [['ReadWriteOnce'], { storage: '1Gi' }]
+  const accessModes = ['ReadWriteOnce']
+  const size = { storage: '1Gi' }
   await create(
     'PersistentVolume',
     { name: 'owned' },
@@ -318,7 +319,7 @@ it('includes an owned namespace and its contents', async () => {
 })
 
 it('retries only the failed deletions, with an updated preview', async () => {
-  const refs = ['calm', 'changed'].map(name => harness.ref('configmaps', name, 'default'))
+  const refs = ['unchanged', 'changed'].map(name => harness.ref('configmaps', name, 'default'))
   const changed = harness.ref('configmaps', 'changed', 'default')
   for (const { name, namespace } of refs) await create('ConfigMap', { name, namespace })
   const first = await harness.plan(deleteOperation({ preconditions: 'version' }), ...refs)
@@ -371,7 +372,7 @@ metadata: {name: child, namespace: ${namespace}}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: elsewhere, namespace: ${namespace}}
+metadata: {name: other-owner, namespace: ${namespace}}
 ---
 apiVersion: v1
 kind: Secret
@@ -379,7 +380,7 @@ metadata: {name: shared, namespace: ${namespace}}
 ---
 apiVersion: v1
 kind: Secret
-metadata: {name: left, namespace: ${namespace}}
+metadata: {name: stale-owner, namespace: ${namespace}}
 ---
 apiVersion: test.dev/v1
 kind: Gadget
@@ -389,7 +390,7 @@ metadata: {name: grandchild, namespace: ${namespace}}
 const job = `
 apiVersion: batch/v1
 kind: Job
-metadata: {name: leaver, namespace: default}
+metadata: {name: report, namespace: default}
 spec:
   template:
     spec: {restartPolicy: Never, terminationGracePeriodSeconds: 1, containers: [{name: main, image: x}]}
@@ -402,7 +403,7 @@ metadata: {name: full}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: held, namespace: full, finalizers: [test.dev/hold]}
+metadata: {name: blocked, namespace: full, finalizers: [test.dev/hold]}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -417,7 +418,7 @@ spec:
   persistentVolumeReclaimPolicy: Delete
   storageClassName: ""
   claimRef: {namespace: full, name: data}
-  hostPath: {path: /nowhere}
+  hostPath: {path: /tmp/unused}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -436,24 +437,24 @@ spec:
   version: v1
   groupPriorityMinimum: 100
   versionPriority: 100
-  service: {namespace: full, name: nobody}
+  service: {namespace: full, name: missing}
   insecureSkipTLSVerify: true
 `
 
 const viewerObjects = `
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: seen, namespace: default}
+metadata: {name: readable, namespace: default}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: {name: sees-config, namespace: default}
+metadata: {name: configmap-reader, namespace: default}
 rules: [{apiGroups: [""], resources: [configmaps], verbs: [get, list]}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {name: sees-config, namespace: default}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: sees-config}
+metadata: {name: configmap-reader, namespace: default}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: configmap-reader}
 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: viewer}]
 `
 

@@ -63,7 +63,7 @@ export async function connectEngine(cluster: Cluster, kubeconfig: string): Promi
   if (entry === undefined) throw new Error('the kubeconfig of the test cluster has no context')
   const context = entry.id
   const api = await engine.contexts.open(context)
-  await eventually('discovery is read', () => api.discovery.get().readAt > 0)
+  await eventually('discovery completes', () => api.discovery.get().readAt > 0)
   const { handlers } = engine
   const find = (ref: ObjectRef): Promise<KubeObject | null> => api.get(ref).catch(() => null)
   const plan = (operation: Operation, ...targets: readonly ObjectRef[]): Promise<Plan> =>
@@ -73,7 +73,7 @@ export async function connectEngine(cluster: Cluster, kubeconfig: string): Promi
     return watchRun(engine, run)
   }
   return {
-    ...{ cluster, engine, context, find, plan, send },
+    cluster, engine, context, find, plan, send,
     ref: (resource, name, namespace = '') => {
       const match = api.discovery
         .get()
@@ -95,11 +95,8 @@ export async function connectEngine(cluster: Cluster, kubeconfig: string): Promi
 
 function watchRun(engine: Engine, id: string): RunUnderTest {
   let latest: Run | undefined
-  let updated = Promise.withResolvers<void>()
   const state = engine.handlers['writes.run']({ id }, () => {
     latest = state.take() ?? latest
-    updated.resolve()
-    updated = Promise.withResolvers<void>()
   })
   latest = state.take() ?? latest
   const run = (): Run => {
@@ -143,7 +140,7 @@ export async function eventually(
 ): Promise<void> {
   const deadline = Date.now() + timeoutMs
   while (!(await predicate())) {
-    if (Date.now() > deadline) throw new Error(`not within ${timeoutMs} ms: ${description}`)
+    if (Date.now() > deadline) throw new Error(`Timed out after ${timeoutMs} ms waiting until ${description}`)
     await new Promise(resolve => setTimeout(resolve, 50))
   }
 }

@@ -41,7 +41,7 @@ spec:
     spec:
       terminationGracePeriodSeconds: 1
       containers:
-        - {name: main, image: "shop:1", env: [{name: WHO, valueFrom: {fieldRef: {fieldPath: metadata.name}}}, {name: OLD, value: x}], resources: {limits: {memory: 1Gi, cpu: 100m}}}
+        - {name: main, image: "shop:1", env: [{name: APP_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}, {name: OLD, value: x}], resources: {limits: {memory: 1Gi, cpu: 100m}}}
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
@@ -78,20 +78,20 @@ metadata: {name: nightly, namespace: ops}
 spec:
   schedule: "0 3 * * *"
   jobTemplate:
-    metadata: {labels: {app: nightly}, annotations: {note: kept}}
+    metadata: {labels: {app: nightly}, annotations: {note: from-template}}
     spec:
       template:
-        spec: {restartPolicy: Never, containers: [{name: main, image: "night:1", command: ["true"]}]}
+        spec: {restartPolicy: Never, containers: [{name: main, image: "nightly:1", command: ["true"]}]}
 ---
 apiVersion: v1
 kind: Pod
-metadata: {name: lone, namespace: ops}
-spec: {terminationGracePeriodSeconds: 1, containers: [{name: main, image: "lone:1", resources: {requests: {cpu: 10m}}}]}
+metadata: {name: standalone, namespace: ops}
+spec: {terminationGracePeriodSeconds: 1, containers: [{name: main, image: "standalone:1", resources: {requests: {cpu: 10m}}}]}
 ---
 apiVersion: v1
 kind: Pod
 metadata: {name: unscheduled, namespace: ops}
-spec: {schedulerName: nobody, terminationGracePeriodSeconds: 1, containers: [{name: main, image: "x", resources: {requests: {cpu: 10m}}}]}
+spec: {schedulerName: missing-scheduler, terminationGracePeriodSeconds: 1, containers: [{name: main, image: "x", resources: {requests: {cpu: 10m}}}]}
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -99,8 +99,8 @@ metadata: {name: robot, namespace: ops}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: settings, namespace: ops, labels: {old: "1", kept: "yes"}}
-data: {gone: "1", stays: as it is}
+metadata: {name: settings, namespace: ops, labels: {old: "1", tier: web}}
+data: {obsolete: "1", unchanged: original value}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -127,15 +127,15 @@ metadata: {name: spare, namespace: ops}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: waste-1, namespace: ops, labels: {sort: waste}}
+metadata: {name: temp-1, namespace: ops, labels: {type: temp}}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: waste-2, namespace: ops, labels: {sort: waste}}
+metadata: {name: temp-2, namespace: ops, labels: {type: temp}}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: held, namespace: ops, finalizers: [test.dev/hold, test.dev/other]}
+metadata: {name: with-finalizers, namespace: ops, finalizers: [test.dev/hold, test.dev/other]}
 `
 
 /** Applied separately, after its CRD is established. */
@@ -170,9 +170,9 @@ export function buildCsrManifests(): string {
         'rsa:2048',
         '-nodes',
         '-keyout',
-        'k',
+        'key.pem',
         '-out',
-        'r',
+        'csr.pem',
         '-subj',
         '/O=system:masters/CN=someone',
         '-addext',
@@ -180,7 +180,7 @@ export function buildCsrManifests(): string {
       ],
       { cwd: folder, stdio: 'pipe' },
     )
-    const request = readFileSync(join(folder, 'r')).toString('base64')
+    const request = readFileSync(join(folder, 'csr.pem')).toString('base64')
     return ['good', 'bad', 'open']
       .map(
         name => `

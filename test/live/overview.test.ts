@@ -64,7 +64,7 @@ it('lists a stuck namespace and an unavailable APIService as problems', async ()
     const names = problems
       .flatMap(({ responsible, affected }) => [responsible, ...affected])
       .map(({ name }) => name)
-    return names.includes('v1.lost.example') && names.includes('stuck')
+    return names.includes('v1.unavailable.example') && names.includes('stuck')
   }, 100_000)
   stream.close()
 })
@@ -111,36 +111,36 @@ metadata: {name: default, namespace: shop}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: kept, namespace: stuck, finalizers: [example.com/kept]}
+metadata: {name: blocked, namespace: stuck, finalizers: [example.com/cleanup]}
 ---
 apiVersion: v1
 kind: Pod
 metadata: {name: a, namespace: shop}
-spec: {schedulerName: nobody, containers: [{name: main, image: "nginx:1"}]}
+spec: {schedulerName: missing-scheduler, containers: [{name: main, image: "nginx:1"}]}
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: none, namespace: shop}
+metadata: {name: idle, namespace: shop}
 spec:
   replicas: 0
-  selector: {matchLabels: {app: none}}
+  selector: {matchLabels: {app: idle}}
   template:
-    metadata: {labels: {app: none}}
+    metadata: {labels: {app: idle}}
     spec: {containers: [{name: main, image: "nginx:1"}]}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
-metadata: {name: wanted, namespace: shop}
+metadata: {name: data, namespace: shop}
 spec: {accessModes: [ReadWriteOnce], storageClassName: none, resources: {requests: {storage: 1Gi}}}
 ---
 apiVersion: apiregistration.k8s.io/v1
 kind: APIService
-metadata: {name: v1.lost.example}
+metadata: {name: v1.unavailable.example}
 spec:
-  group: lost.example
+  group: unavailable.example
   version: v1
   groupPriorityMinimum: 100
   versionPriority: 10
   insecureSkipTLSVerify: true
-  service: {name: nobody, namespace: shop}
+  service: {name: missing, namespace: shop}
 `

@@ -112,7 +112,7 @@ const restricted =
   'namespaces /strict, allowPrivilegeEscalation != false, unrestricted capabilities, runAsNonRoot != true, seccompProfile'
 
 const cases: readonly (readonly [string, () => Promise<string>, ...string[]])[] = [
-  ['a message', createKey('short'), keys(0)],
+  ['a static message', createKey('short'), keys(0)],
   ['a message that starts with another rule’s message', createKey('long'), keys(1)],
   ['a rule without a message', createKey('bare'), keys(2)],
   ['a concatenated messageExpression', createKey('joined'), keys(3)],
@@ -157,20 +157,20 @@ const cases: readonly (readonly [string, () => Promise<string>, ...string[]])[] 
   ['a mutating webhook’s invalid response', createKey('invalid'), 'mutating/changes invalid.example.com'],
   ['an exceeded quota whose name is not unique', createPod('full'), 'resourcequotas full/compute'],
   ['a quota that requires requests', createPod('sized'), 'resourcequotas sized/memory'],
-  ['a maximum', createPod('limits', { resources: { limits: { cpu: '2' } } }), 'limitranges limits/cpu'],
+  ['a LimitRange maximum', createPod('limits', { resources: { limits: { cpu: '2' } } }), 'limitranges limits/cpu'],
   [
-    'a minimum',
+    'a LimitRange minimum',
     createPod('limits', { resources: { requests: { memory: '1Mi' } } }),
     'limitranges limits/memory',
   ],
   [
-    'a ratio',
+    'a LimitRange ratio',
     createPod('other', { resources: { requests: { cpu: '100m' }, limits: { cpu: '1' } } }),
     'limitranges other/ratio',
   ],
-  ['Pod Security', createPod('strict'), restricted],
+  ['a Pod Security denial', createPod('strict'), restricted],
   [
-    'a Pod Security level of two namespaces',
+    'a Pod Security level shared by two namespaces',
     createPod('base-b', {}, { hostPID: true }),
     'namespaces /base-a, host namespaces',
     'namespaces /base-b, host namespaces',
@@ -203,7 +203,7 @@ const cases: readonly (readonly [string, () => Promise<string>, ...string[]])[] 
     'limitranges limits/cpu',
   ],
   [
-    'RBAC',
+    'an RBAC denial',
     () => kubectl('get deployments -n rules --as=intern'),
     'No RoleBinding or ClusterRoleBinding allowed intern to list deployments.apps in namespace rules.',
   ],
@@ -240,12 +240,12 @@ afterAll(async () => {
 })
 
 for (const [name, produce, ...expected] of cases)
-  it(name, async () => expectCauses(await produce(), expected))
+  it(`finds the cause for ${name}`, async () => expectCauses(await produce(), expected))
 
 describe.skipIf(!canInstallRealistic)('Helm', () => {
-  it('install', async () => expectCauses(await helm('first', 7), [rule('replicas', 'validations[0]')]))
+  it('finds the cause of a failed install', async () => expectCauses(await helm('first', 7), [rule('replicas', 'validations[0]')]))
 
-  it('upgrade', async () => {
+  it('finds the cause of a failed upgrade', async () => {
     expect(await helm('second', 1)).toBe('')
     await expectCauses(await helm('second', 6), [rule('replicas', 'validations[1]')])
   })

@@ -142,15 +142,15 @@ const sorted = (texts: readonly string[] | undefined): readonly string[] =>
 function differences(expected: Result, actual: Result): readonly string[] {
   const mismatches: string[] = []
   if (normalizeMessage(expected.error ?? '') !== normalizeMessage(actual.error ?? ''))
-    mismatches.push(`error: wanted ${expected.error}, found ${actual.error}`)
+    mismatches.push(`error: expected ${expected.error}, found ${actual.error}`)
   if (!isEqual(expected.document ?? null, actual.document ?? null))
     mismatches.push(
-      `document: wanted ${JSON.stringify(expected.document)}, found ${JSON.stringify(actual.document)}`,
+      `document: expected ${JSON.stringify(expected.document)}, found ${JSON.stringify(actual.document)}`,
     )
   for (const part of ['unknown', 'errors', 'rules', 'warnings'] as const)
     if (JSON.stringify(sorted(expected[part])) !== JSON.stringify(sorted(actual[part])))
       mismatches.push(
-        `${part}: wanted ${JSON.stringify(sorted(expected[part]))}\n  found ${JSON.stringify(sorted(actual[part]))}`,
+        `${part}: expected ${JSON.stringify(sorted(expected[part]))}\n  found ${JSON.stringify(sorted(actual[part]))}`,
       )
   return mismatches
 }
@@ -161,7 +161,8 @@ const isComparable = ({ error = '' }: Result): boolean =>
 
 describe('patches and schemas compared with upstream', () => {
   requireOracle('patch')
-  let [total, matched] = [0, 0]
+  let total = 0
+  let matched = 0
 
   it.each(['json', 'apply', 'custom'] as const)('agrees on documents, errors and warnings: %s', kind => {
     const random = new SeededRandom(20260101)

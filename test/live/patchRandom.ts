@@ -115,11 +115,11 @@ export const mergeSchemas: Schema = {
     properties: {
       number: { type: 'integer', format: 'int32' },
       text: { type: 'string' },
-      yes: { type: 'boolean' },
-      when: { type: 'string', format: 'date-time' },
+      flag: { type: 'boolean' },
+      timestamp: { type: 'string', format: 'date-time' },
       labels: { type: 'object', additionalProperties: { type: 'string' } },
       selector: reference('Selector'),
-      whole: { ...reference('Inner'), 'x-kubernetes-map-type': 'atomic' },
+      atomic: { ...reference('Inner'), 'x-kubernetes-map-type': 'atomic' },
       inner: reference('Inner'),
       ports: {
         type: 'array',
@@ -142,7 +142,7 @@ export const mergeSchemas: Schema = {
         'x-kubernetes-patch-strategy': 'merge',
         'x-kubernetes-patch-merge-key': 'name',
       },
-      free: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+      freeForm: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
       open: {
         type: 'object',
         properties: {
@@ -258,18 +258,18 @@ function randomPort(random: SeededRandom): Value {
 }
 
 const portKey = (value: Value): string => {
-  const { port: number = null, protocol = 'TCP' } = value as Members
-  return JSON.stringify([number, protocol])
+  const { port = null, protocol = 'TCP' } = value as Members
+  return JSON.stringify([port, protocol])
 }
 
 const thingFields: Readonly<Record<string, (random: SeededRandom, duplicates: boolean) => Value>> = {
   number: random => random.pick([1, 2, null]),
   text: random => random.pick(['x', 'y', null]),
-  yes: random => random.pick([true, false]),
-  when: () => '2026-01-02T03:04:05Z',
+  flag: random => random.pick([true, false]),
+  timestamp: () => '2026-01-02T03:04:05Z',
   labels,
   inner: random => (random.isOneIn(10) ? {} : randomInner(random, 1)),
-  whole: random => (random.isOneIn(3) ? randomInner(random, 0) : null),
+  atomic: random => (random.isOneIn(3) ? randomInner(random, 0) : null),
   selector: random => (random.isOneIn(3) ? { matchLabels: labels(random) } : null),
   ports: (random, duplicates) => randomList(random, () => randomPort(random), portKey, duplicates),
   items: (random, duplicates) => randomList(random, () => randomInner(random, 1), nameOf, duplicates),
@@ -277,7 +277,7 @@ const thingFields: Readonly<Record<string, (random: SeededRandom, duplicates: bo
   set: (random, duplicates) => randomList(random, () => randomString(random), JSON.stringify, duplicates),
   numbers: (random, duplicates) => randomList(random, () => random.below(4), JSON.stringify, duplicates),
   args: random => (random.isOneIn(3) ? [randomString(random)] : null),
-  free: random => randomObject(random, 2),
+  freeForm: random => randomObject(random, 2),
   open: random => ({
     text: 'x',
     inner: { n: 1, ...(random.isOneIn(2) ? { more: randomValue(random, 1) } : {}) },

@@ -27,7 +27,7 @@ interface OracleResult {
 function queryOracle(queries: readonly unknown[]): readonly OracleResult[] {
   const input = queries.map(query => JSON.stringify(query)).join('\n')
   const { stdout, stderr, status } = spawnSync(binary, { input, maxBuffer: 1 << 30, encoding: 'utf8' })
-  if (status !== 0) throw new Error(`the oracle ended with ${status}: ${stderr.slice(0, 2000)}`)
+  if (status !== 0) throw new Error(`the oracle exited with ${status}: ${stderr.slice(0, 2000)}`)
   return stdout
     .trim()
     .split('\n')
@@ -41,6 +41,7 @@ function report(id: string, unit: string, mismatches: readonly string[], count: 
   expect(count).toBeGreaterThanOrEqual(1000)
 }
 
+const serverMinorVersion = 36
 const versions = [
   'latest',
   'v1.0',
@@ -53,7 +54,7 @@ const versions = [
   'v1.27',
   'v1.29',
   'v1.31',
-].concat(['v1.32', 'v1.33', 'v1.34', 'v1.35', 'v1.36', 'v1.99'])
+'v1.32', 'v1.33', 'v1.34', 'v1.35', 'v1.36', 'v1.99']
 
 function parseLevel(level: string, version: string): LevelVersion {
   const labels = {
@@ -78,7 +79,7 @@ describe('admission plugins compared with upstream', () => {
       const podViolations = findViolations(
         parseLevel(level, version),
         toCheckedPod(fields.metadata, fields.spec),
-        36,
+        serverMinorVersion,
       )
       const actual = formatViolations(podViolations)
       const upstream = results[index]?.detail ?? ''
@@ -161,7 +162,7 @@ describe('admission plugins compared with upstream', () => {
         ? []
         : [`${JSON.stringify(access)}\n${JSON.stringify(upstream)}\n${JSON.stringify(actual)}`]
     })
-    report('admission.rbac.oracle', 'questions', mismatches, queries.length)
+    report('admission.rbac.oracle', 'requests', mismatches, queries.length)
   })
 
   it('applies the same LimitRange defaults and denials', () => {
@@ -223,13 +224,7 @@ describe('admission plugins compared with upstream', () => {
       'limits.cpu',
       'memory',
       'limits.memory',
-    ].concat([
-      'requests.memory',
-      'requests.example.com/gpu',
-      'hugepages-2Mi',
-      'services',
-      'requests.ephemeral-storage',
-    ])
+    'requests.memory', 'requests.example.com/gpu', 'hugepages-2Mi', 'services', 'requests.ephemeral-storage']
     const scopes = ['Terminating', 'NotTerminating', 'BestEffort', 'NotBestEffort']
     const queries = Array.from({ length: 3000 }, () => {
       const names = generator.pickMany(tracked, 3)

@@ -1,4 +1,4 @@
-/** The real API server accepts every policy template, and each warns about bad objects only. */
+/** The real API server accepts every policy template, and each warns about violations only. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { policyTemplates, templateManifest } from '#shared/policy/authoring/templates.ts'
 import { checkExpressions, getExpressionGroups } from '#shared/policy/playground/index.ts'
@@ -40,7 +40,7 @@ const pod = (change: object = {}, spec: object = {}) => ({
   spec: podSpec(change, spec),
 })
 const deployment = (change: object = {}, replicas = 2) => ({
-  ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata },
+  apiVersion: 'apps/v1', kind: 'Deployment', metadata,
   spec: {
     replicas,
     selector: { matchLabels: labels },
@@ -54,7 +54,7 @@ const service = (type?: string) => ({
   spec: { type, ports: [{ port: 80 }] },
 })
 const ingress = (tls?: object) => ({
-  ...{ apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata },
+  apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata,
   spec: { rules: [{ host: 'a.example.com' }], tls },
 })
 const ports = [{ containerPort: 80 }]
@@ -106,7 +106,7 @@ async function dryRunWarnings(object: object): Promise<string> {
 }
 
 it.each(policyTemplates)(
-  '$name type-checks and warns about bad objects only',
+  '$name type-checks and warns about violations only',
   async ({ name, group, resources }) => {
     const resource = {
       group: 'admissionregistration.k8s.io',

@@ -10,7 +10,7 @@ export function oraclePath(name: string): string {
 /** Skips the tests in the current file or suite, with a warning, if `path` does not exist. */
 export function requireFile(path: string, hint: string): void {
   const exists = existsSync(path)
-  const reason = `left out, there is nothing to compare with: ${hint}`
+  const reason = `Skipped because a required file is missing: ${hint}`
   if (!exists) console.warn(reason)
   beforeEach(({ skip }) => skip(!exists, reason))
 }

@@ -39,7 +39,7 @@ it("shows a restricted user's two namespaces and reports the denied verb, resour
       source?.status.phase === 'denied' && source.status.readableNamespaces.length === 2,
   )
   const status = denied.sources[0]?.status
-  if (status?.phase !== 'denied') throw new Error('not denied')
+  if (status?.phase !== 'denied') throw new Error('Expected the list to be denied')
   expect(`${status.error.message} ${status.error.resource ?? ''}`).toMatch(/list/)
   expect(`${status.error.message} ${status.error.resource ?? ''}`).toMatch(/pods/)
   expect(`${status.error.message} ${status.error.resource ?? ''}`).toMatch(
@@ -101,7 +101,7 @@ subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: team}]
 apiVersion: v1
 kind: Pod
 metadata: {name: ${index === 0 ? 'a' : 'b'}, namespace: ${namespace}}
-spec: {schedulerName: nobody, containers: [{name: main, image: "nginx:1"}]}
+spec: {schedulerName: missing-scheduler, containers: [{name: main, image: "nginx:1"}]}
 `,
   )
   .join('---')

@@ -29,7 +29,7 @@ const nameOf = ({ group, version, resource }: ResourceInfo): string =>
 async function openKind(info: ResourceInfo): Promise<string | null> {
   const can = (verb: string): boolean => info.verbs.includes(verb)
   if (!can('list') && !can('get'))
-    return can('create') ? null : `offers no verb that Gatehouse knows: ${info.verbs}`
+    return can('create') ? null : `no supported verb: ${info.verbs}`
   if (!can('list')) return null
   const view = app.client.open('tables.view', tableViewParams(context, info))
   try {
@@ -44,9 +44,9 @@ async function openKind(info: ResourceInfo): Promise<string | null> {
       sources.every(({ status }) => settledPhases.includes(status.phase)),
     )
     const status = frame.sources[0]?.status
-    if (status?.phase !== 'live') return `its list is ${JSON.stringify(status)}`
+    if (status?.phase !== 'live') return `unexpected list status: ${JSON.stringify(status)}`
     // A watch sends column definitions with the first row, so an empty list has none.
-    if (frame.total > 0 && frame.columns.length === 0) return 'its list has no columns'
+    if (frame.total > 0 && frame.columns.length === 0) return 'the list has no columns'
     const [key] = frame.keys
     const row = frame.rows.find(candidate => candidate.key === key)
     return row === undefined || !can('get') ? null : await openObject(info, row.namespace, row.name)
@@ -61,7 +61,7 @@ async function openObject(info: ResourceInfo, namespace: string, name: string): 
   const stream = app.client.open('objects.watch', { context, ref })
   try {
     const state = await stream.until(({ status }) => status.phase !== 'loading')
-    if (state.status.phase !== 'live') return `its object ${name} is ${JSON.stringify(state.status)}`
+    if (state.status.phase !== 'live') return `unexpected status for ${name}: ${JSON.stringify(state.status)}`
     return state.object?.metadata.name === name && state.object.kind === info.kind
       ? null
       : 'received a different object'

@@ -101,7 +101,7 @@ const statusPods = [
       },
     ],
   }),
-  podWithStatus('signalled', {
+  podWithStatus('killed', {
     containerStatuses: [{ state: { terminated: { exitCode: 0, signal: 9 } }, restartCount: 0, ready: false }],
   }),
   podWithStatus(
@@ -167,7 +167,7 @@ function podWithStatus(name: string, status: Record<string, unknown>, phase = 'R
   )
   const container = { name: 'main', image: 'i' }
   const spec = {
-    schedulerName: 'nobody',
+    schedulerName: 'missing-scheduler',
     containers: [container],
     ...(hasInit ? { initContainers: [{ ...container, name: 'first' }] } : {}),
   }

@@ -71,11 +71,11 @@ const lampCrd = {
   kind: 'CustomResourceDefinition',
   metadata: { name: 'lamps.light.example' },
   spec: {
-    ...{ group: 'light.example', scope: 'Namespaced' },
+    group: 'light.example', scope: 'Namespaced',
     names: { kind: 'Lamp', listKind: 'LampList', plural: 'lamps', singular: 'lamp' },
     versions: [
       {
-        ...{ name: 'v1', served: true, storage: true },
+        name: 'v1', served: true, storage: true,
         schema: {
           openAPIV3Schema: {
             type: 'object',
@@ -145,12 +145,12 @@ export const sequences: readonly Sequence[] = [
     ],
   },
   {
-    name: 'a deployment: create, strategic patch, scale',
+    name: 'creating and scaling a Deployment',
     steps: [
-      { method: 'POST', path: `${deployments}?fieldManager=one`, body: deployment('rolled') },
+      { method: 'POST', path: `${deployments}?fieldManager=one`, body: deployment('scaled') },
       {
         method: 'PATCH',
-        path: `${deployments}/rolled/scale?fieldManager=two`,
+        path: `${deployments}/scaled/scale?fieldManager=two`,
         type: mergePatch,
         body: { spec: { replicas: 0 } },
       },
@@ -161,29 +161,29 @@ export const sequences: readonly Sequence[] = [
     steps: [
       { method: 'POST', path: configMaps, body: configMap('raced') },
       { method: 'PUT', path: `${configMaps}/raced`, body: configMap('raced', { resourceVersion: '1' }) },
-      { method: 'PUT', path: `${configMaps}/raced`, buildBody: last => ({ ...last, data: { now: 'well' } }) },
+      { method: 'PUT', path: `${configMaps}/raced`, buildBody: last => ({ ...last, data: { a: 'updated' } }) },
       { method: 'POST', path: configMaps, body: configMap('versioned', { resourceVersion: '1' }) },
       { method: 'POST', path: configMaps, body: configMap('raced') },
     ],
   },
   {
-    name: 'finalizers block deletion',
+    name: 'deletion blocked by a finalizer',
     steps: [
-      { method: 'POST', path: configMaps, body: configMap('held', withFinalizer) },
-      { method: 'DELETE', path: `${configMaps}/held` },
+      { method: 'POST', path: configMaps, body: configMap('blocked', withFinalizer) },
+      { method: 'DELETE', path: `${configMaps}/blocked` },
       {
         method: 'PATCH',
-        path: `${configMaps}/held`,
+        path: `${configMaps}/blocked`,
         type: mergePatch,
-        body: { metadata: { labels: { still: 'there' } } },
+        body: { metadata: { labels: { updated: 'true' } } },
       },
       {
         method: 'PATCH',
-        path: `${configMaps}/held`,
+        path: `${configMaps}/blocked`,
         type: mergePatch,
         body: { metadata: { finalizers: null } },
       },
-      { method: 'GET', path: `${configMaps}/held` },
+      { method: 'GET', path: `${configMaps}/blocked` },
     ],
   },
   {
@@ -198,45 +198,45 @@ export const sequences: readonly Sequence[] = [
   {
     name: 'background deletion',
     steps: [
-      { method: 'POST', path: configMaps, body: configMap('back') },
-      { method: 'POST', path: configMaps, buildBody: last => configMap('back-child', ownedBy(last)) },
-      { method: 'DELETE', path: `${configMaps}/back` },
-      { method: 'GET', path: `${configMaps}/back-child`, untilStatus: 404 },
+      { method: 'POST', path: configMaps, body: configMap('background') },
+      { method: 'POST', path: configMaps, buildBody: last => configMap('background-child', ownedBy(last)) },
+      { method: 'DELETE', path: `${configMaps}/background` },
+      { method: 'GET', path: `${configMaps}/background-child`, untilStatus: 404 },
     ],
   },
   {
-    name: 'dependents are orphaned',
+    name: 'orphan deletion',
     steps: [
-      { method: 'POST', path: configMaps, body: configMap('left') },
-      { method: 'POST', path: configMaps, buildBody: last => configMap('left-child', ownedBy(last)) },
-      { method: 'DELETE', path: `${configMaps}/left`, body: { propagationPolicy: 'Orphan' } },
-      { method: 'GET', path: `${configMaps}/left`, untilStatus: 404 },
-      { method: 'GET', path: `${configMaps}/left-child` },
+      { method: 'POST', path: configMaps, body: configMap('owner') },
+      { method: 'POST', path: configMaps, buildBody: last => configMap('orphan', ownedBy(last)) },
+      { method: 'DELETE', path: `${configMaps}/owner`, body: { propagationPolicy: 'Orphan' } },
+      { method: 'GET', path: `${configMaps}/owner`, untilStatus: 404 },
+      { method: 'GET', path: `${configMaps}/orphan` },
     ],
   },
   {
     name: 'foreground deletion',
     steps: [
-      { method: 'POST', path: configMaps, body: configMap('front') },
+      { method: 'POST', path: configMaps, body: configMap('foreground') },
       {
         method: 'POST',
         path: configMaps,
         buildBody: last =>
-          configMap('front-child', { ...ownedBy(last, { blockOwnerDeletion: true }), ...withFinalizer }),
+          configMap('foreground-child', { ...ownedBy(last, { blockOwnerDeletion: true }), ...withFinalizer }),
       },
-      { method: 'DELETE', path: `${configMaps}/front`, body: { propagationPolicy: 'Foreground' } },
-      { method: 'GET', path: `${configMaps}/front-child`, untilContains: '"deletionTimestamp"' },
+      { method: 'DELETE', path: `${configMaps}/foreground`, body: { propagationPolicy: 'Foreground' } },
+      { method: 'GET', path: `${configMaps}/foreground-child`, untilContains: '"deletionTimestamp"' },
       {
         method: 'PATCH',
-        path: `${configMaps}/front-child`,
+        path: `${configMaps}/foreground-child`,
         type: mergePatch,
         body: { metadata: { finalizers: null } },
       },
-      { method: 'GET', path: `${configMaps}/front`, untilStatus: 404 },
+      { method: 'GET', path: `${configMaps}/foreground`, untilStatus: 404 },
     ],
   },
   {
-    name: 'a Job gets generated labels',
+    name: 'generated Job labels',
     steps: [
       {
         method: 'POST',
@@ -291,28 +291,28 @@ export const sequences: readonly Sequence[] = [
   {
     name: 'namespace deletion blocked by a finalizer',
     steps: [
-      { method: 'POST', path: '/api/v1/namespaces?fieldManager=one', body: { metadata: { name: 'brief' } } },
-      { method: 'GET', path: '/api/v1/namespaces/brief/serviceaccounts/default', untilStatus: 200 },
-      { method: 'GET', path: '/api/v1/namespaces/brief/configmaps/kube-root-ca.crt', untilStatus: 200 },
+      { method: 'POST', path: '/api/v1/namespaces?fieldManager=one', body: { metadata: { name: 'temporary' } } },
+      { method: 'GET', path: '/api/v1/namespaces/temporary/serviceaccounts/default', untilStatus: 200 },
+      { method: 'GET', path: '/api/v1/namespaces/temporary/configmaps/kube-root-ca.crt', untilStatus: 200 },
       {
         method: 'POST',
-        path: '/api/v1/namespaces/brief/configmaps?fieldManager=one',
+        path: '/api/v1/namespaces/temporary/configmaps?fieldManager=one',
         body: configMap('stuck', withFinalizer),
       },
-      { method: 'DELETE', path: '/api/v1/namespaces/brief' },
+      { method: 'DELETE', path: '/api/v1/namespaces/temporary' },
       {
         method: 'GET',
-        path: '/api/v1/namespaces/brief',
+        path: '/api/v1/namespaces/temporary',
         untilContains: 'configmaps. has 1 resource instances',
       },
-      { method: 'POST', path: '/api/v1/namespaces/brief/configmaps', body: configMap('late') },
+      { method: 'POST', path: '/api/v1/namespaces/temporary/configmaps', body: configMap('late') },
       {
         method: 'PATCH',
-        path: '/api/v1/namespaces/brief/configmaps/stuck',
+        path: '/api/v1/namespaces/temporary/configmaps/stuck',
         type: mergePatch,
         body: { metadata: { finalizers: null } },
       },
-      { method: 'GET', path: '/api/v1/namespaces/brief', untilStatus: 404 },
+      { method: 'GET', path: '/api/v1/namespaces/temporary', untilStatus: 404 },
     ],
   },
   {

@@ -99,8 +99,8 @@ function createSender(
 
 /** Fields that differ between runs. They are replaced with null, so only their presence is compared. */
 const volatileFields = new Set([
-  ...['uid', 'resourceVersion', 'creationTimestamp', 'deletionTimestamp', 'time', 'lastTransitionTime'],
-  ...['batch.kubernetes.io/controller-uid', 'controller-uid', 'clusterIP'],
+  'uid', 'resourceVersion', 'creationTimestamp', 'deletionTimestamp', 'time', 'lastTransitionTime',
+  'batch.kubernetes.io/controller-uid', 'controller-uid', 'clusterIP',
 ])
 
 /** Ignored field managers, because the simulated controllers do not own fields. */
@@ -172,7 +172,7 @@ async function run(send: Send, { steps }: Sequence): Promise<readonly unknown[]>
 }
 
 let passed = 0
-it.each(sequences)('$name', async sequence => {
+it.each(sequences)('matches the real server: $name', async sequence => {
   const [expected, actual] = [await run(sendToReal, sequence), await run(sendToMemory, sequence)]
   expect(actual).toEqual(expected)
   passed++

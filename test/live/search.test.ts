@@ -67,7 +67,7 @@ beforeAll(async () => {
   kubeconfig = join(home, 'kubeconfig')
   const servers = {
     real: cluster.server,
-    trap: `https://127.0.0.1:${(unopenedServer.address() as AddressInfo).port}`,
+    stub: `https://127.0.0.1:${(unopenedServer.address() as AddressInfo).port}`,
   }
   const config = {
     apiVersion: 'v1',
@@ -81,7 +81,7 @@ beforeAll(async () => {
     contexts: [
       { name: 'admin', context: { cluster: 'real', user: 'admin' } },
       { name: 'team', context: { cluster: 'real', user: 'team', namespace: 'shop' } },
-      { name: 'unopened', context: { cluster: 'trap', user: 'admin' } },
+      { name: 'unopened', context: { cluster: 'stub', user: 'admin' } },
     ],
   }
   await writeFile(kubeconfig, JSON.stringify(config))
@@ -214,7 +214,7 @@ it.each([
   [2, [' ']],
   [2, ['needle', '--context', 'missing']],
   [2, ['needle', '-n', '../x']],
-  [2, ['needle', '--snapshot', '/nowhere/at-all']],
+  [2, ['needle', '--snapshot', '/missing/path']],
 ])('exits with %i for %j', async (code, args) => {
   expect((await cli(...args)).code).toBe(code)
 })

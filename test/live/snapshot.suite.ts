@@ -209,7 +209,7 @@ const rowsByName = ({ rows }: Table) =>
 
 it('returns the same table columns and cells as the real server for every kind', async () => {
   const mismatches: object[] = []
-  let rows = 0
+  let rowCount = 0
   let kinds = 0
   for (const { root, resource } of comparedKinds) {
     const expected = json<Table>(await queryReal(`${root}/${resource}`, tableAccept))
@@ -232,19 +232,19 @@ it('returns the same table columns and cells as the real server for every kind',
           ours: [row.cells, row.conditions],
           theirs: [other.cells, other.conditions],
         })
-      rows++
+      rowCount++
     }
     if ((actual.rows ?? []).length > 0) kinds++
   }
-  console.log(`compared ${rows} rows of ${kinds} kinds`)
+  console.log(`compared ${rowCount} rows of ${kinds} kinds`)
   expect(mismatches).toEqual([])
   expect(kinds).toBeGreaterThan(25)
-  expect(rows).toBeGreaterThan(100)
+  expect(rowCount).toBeGreaterThan(100)
 })
 
 describe('discovery', () => {
   it('describes each group-version as the real server does', async () => {
-    for (const root of new Set(comparedKinds.map(({ root: path }) => path))) {
+    for (const root of new Set(comparedKinds.map(kind => kind.root))) {
       const expected = json<{ readonly resources: readonly object[] }>(await queryReal(root))
       const actual = json<{ readonly resources: readonly object[] }>(await querySnapshot(root))
       const withoutHash = expected.resources.map(resource => ({ ...resource, storageVersionHash: undefined }))
@@ -346,12 +346,12 @@ interface Status {
 }
 
 it.each([
-  ['/api/v1/nothings', 'application/json'],
-  ['/apis/apps/v1/nothings', 'application/json'],
+  ['/api/v1/widgets', 'application/json'],
+  ['/apis/apps/v1/widgets', 'application/json'],
   ['/api/v1/namespaces/shop/configmaps/none', 'application/json'],
   ['/apis/apps/v1/namespaces/shop/deployments/none', 'application/json'],
-  ['/api/v1/nodes/x/nothing', 'application/json'],
-  ['/api/v1/pods?fieldSelector=spec.nothing=x', 'application/json'],
+  ['/api/v1/nodes/x/unknown', 'application/json'],
+  ['/api/v1/pods?fieldSelector=spec.unknown=x', 'application/json'],
   ['/api/v1/pods?limit=abc', 'application/json'],
   ['/api/v1/pods?resourceVersion=abc', 'application/json'],
   ['/api/v1/pods?resourceVersion=99999999', 'application/json', 'message'],
@@ -374,7 +374,7 @@ it.each([
   expect(pick(json<Status>(actual))).toEqual(pick(json<Status>(expected)))
 })
 
-it.each(['/apis/nothing.example/v1/things', '/nothing', '/apis/nothing.example'])(
+it.each(['/apis/unknown.example/v1/things', '/unknown', '/apis/unknown.example'])(
   'returns the same not-found response for %s',
   async path => {
     const [actual, expected] = [await querySnapshot(path), await queryReal(path)]

@@ -36,7 +36,7 @@ beforeAll(async () => {
   await seedCluster(cluster)
   await cluster.kubectl(['wait', '--for=condition=Available', 'deployment', '--all', '-A', '--timeout=20s'])
   await kubectl(['delete', 'horizontalpodautoscalers', '--all', '-A'])
-  folder = join(cluster.dir, 'dumps')
+  folder = join(cluster.dir, 'snapshots')
   await mkdir(folder)
   const all = [...kinds, 'namespaces'].join(',')
   await captureWhenStable('get', kinds, async () => {
@@ -98,7 +98,7 @@ async function captureWhenStable(
     if (differences(tables, before, Date.now() - capturedAt + 60_000).length === 0) return
     before = tables
   }
-  throw new Error(`the cluster kept changing during the dump (${name})`)
+  throw new Error(`the cluster kept changing during the export (${name})`)
 }
 
 const emptyTable: PrintedTable = { header: [], rows: [] }
@@ -142,8 +142,8 @@ it.each([
   const { code, stdout, stderr } = await runCli(args, { home: cluster.dir })
   expect([code, stderr]).toEqual([0, ''])
   const mismatches = differences(parseTables(stdout), tables, Date.now() - capturedAt)
-  reportFigure(`dump.equal.${id}`, `${tables.length - mismatches.length}/${tables.length}`, 'lists', 'all')
-  reportFigure(`dump.equal.${id}.rows`, tables.flatMap(({ rows }) => rows).length, 'rows', 'report')
+  reportFigure(`snapshot.equal.${id}`, `${tables.length - mismatches.length}/${tables.length}`, 'lists', 'all')
+  reportFigure(`snapshot.equal.${id}.rows`, tables.flatMap(({ rows }) => rows).length, 'rows', 'report')
   expect(mismatches).toEqual([])
   expect(tables).toHaveLength(compared.length)
 })

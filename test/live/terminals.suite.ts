@@ -47,7 +47,7 @@ beforeAll(async () => {
     '-n',
     'terminals',
     'pod/shop',
-    'pod/talker',
+    'pod/echo',
     '--for=condition=Ready',
     '--timeout=60s',
   ])
@@ -88,7 +88,7 @@ describe('a shell', () => {
     const opened = await terminal.waitFor(({ phase }) => phase === 'open')
     expect(opened).toMatchObject({ container: 'second', isTty: true, canReopen: false })
     expect(['bash', 'ash', 'sh']).toContain(opened.command[0])
-    await terminal.type('echo "$WHO-$((6*7))-$TERM"\n')
+    await terminal.type('echo "$CONTAINER-$((6*7))-$TERM"\n')
     await terminal.waitForText('second-42-xterm-256color')
     await terminal.type('exit 3\n')
     expect(await terminal.waitForExit()).toMatchObject({ phase: 'ended', exitCode: 3, canReopen: true })
@@ -127,17 +127,17 @@ describe('a shell', () => {
   })
 })
 
-describe('explains a failure to open', () => {
+describe('a terminal that fails to open', () => {
   it.each<{ title: string; target: object; expected: Partial<Terminal>; reason: string; message: RegExp }>([
     {
-      title: 'no such pod',
+      title: 'a missing Pod',
       target: { pod: 'none' },
       expected: { phase: 'failed' },
       reason: 'NotFound',
       message: /none/,
     },
     {
-      title: 'no such container',
+      title: 'a missing container',
       target: { container: 'third' },
       expected: { phase: 'failed' },
       reason: 'ContainerNotFound',
@@ -158,13 +158,13 @@ describe('explains a failure to open', () => {
       message: /exited with code 4/,
     },
     {
-      title: 'an image that is missing',
+      title: 'a missing image',
       target: { pod: 'no-image' },
       expected: { phase: 'failed' },
       reason: 'ContainerNotRunning',
       message: /is waiting: (ErrImagePull|ImagePullBackOff)/,
     },
-  ])('$title', async ({ target, expected, reason, message }) => {
+  ])('reports $title', async ({ target, expected, reason, message }) => {
     const terminal = await terminals.open({ ...shell, ...target })
     const finalState = await terminal.waitForExit()
     expect(finalState).toMatchObject(expected)
@@ -174,14 +174,14 @@ describe('explains a failure to open', () => {
     await terminal.close()
   })
 
-  it('a missing command', async () => {
+  it('reports a missing command', async () => {
     const terminal = await terminals.open(run('no-such-command'))
     const { phase, exitCode, reason } = await terminal.waitForExit()
     expect(phase === 'ended' ? exitCode : reason?.reason).toEqual(phase === 'ended' ? 127 : 'CommandNotFound')
     await terminal.close()
   })
 
-  it('the sample cluster, which runs no containers', async () => {
+  it('reports that the sample cluster runs no containers', async () => {
     const { client } = direct
     const sample = 'sample'
     await client.call('contexts.open', { context: sample })
@@ -202,7 +202,7 @@ it("attaches to the stdin and stdout of the container's main process", async () 
   const terminal = await terminals.open({
     kind: 'attach',
     namespace: 'terminals',
-    pod: 'talker',
+    pod: 'echo',
     container: '',
   })
   expect(await terminal.waitFor(({ phase }) => phase === 'open')).toMatchObject({
@@ -216,12 +216,12 @@ it("attaches to the stdin and stdout of the container's main process", async () 
 })
 
 it('keeps reading output after stdin is closed', async () => {
-  const terminal = await terminals.open(run('sh', '-c', 'cat | wc -c; echo over'), { isTty: false })
+  const terminal = await terminals.open(run('sh', '-c', 'cat | wc -c; echo done'), { isTty: false })
   await terminal.type('x'.repeat(100_000))
   await terminal.endInput()
   expect(await terminal.waitForExit()).toMatchObject({ phase: 'ended', exitCode: 0 })
   await terminal.drain()
-  expect(terminal.text().replace(/\s+/g, ' ').trim()).toBe('100000 over')
+  expect(terminal.text().replace(/\s+/g, ' ').trim()).toBe('100000 done')
   await terminal.close()
 })
 
@@ -291,7 +291,7 @@ it('randomly dropped connections end in a defined state and leak nothing', {
     const isReported =
       (phase === 'lost' && reason?.reason === 'OutcomeUnknown') ||
       (phase === 'failed' && reason !== undefined)
-    return isReported && canReopen ? 'clear' : `${phase}: ${reason?.message}`
+    return isReported && canReopen ? 'reported' : `${phase}: ${reason?.message}`
   }
   const release = async (): Promise<void> => {
     await client.call('contexts.close', { context: behindProxy.contexts[0]!.id })
@@ -310,11 +310,11 @@ it('randomly dropped connections end in a defined state and leak nothing', {
     )
   reportFigure(
     'terminals.cuts',
-    `${outcomes.filter(outcome => outcome === 'clear').length}/${cuts}`,
+    `${outcomes.filter(outcome => outcome === 'reported').length}/${cuts}`,
     'cuts',
     'all',
   )
-  expect(outcomes).toEqual(outcomes.map(() => 'clear'))
+  expect(outcomes).toEqual(outcomes.map(() => 'reported'))
   // A closed session stays in memory until its canceled requests have settled.
   await expect.poll(leftovers, { interval: 1000, timeout: 120_000 }).toEqual([])
   // The backend opens files of its own, so only check for less than one leak per terminal.
@@ -428,8 +428,8 @@ describe('debugging', () => {
     await terminal.type('exit\n')
     await terminal.waitForExit()
     await terminal.close()
-    const { leftoverPods: leftovers } = await list.until(value => value.leftoverPods.length > 0)
-    expect(leftovers).toEqual([
+    const { leftoverPods } = await list.until(value => value.leftoverPods.length > 0)
+    expect(leftoverPods).toEqual([
       { id: opened.id, context, node: 'node-1', namespace: 'terminals', pod, isCertain: true },
     ])
     expect(await podNames()).toContain(pod)

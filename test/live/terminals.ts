@@ -58,17 +58,17 @@ metadata:
 spec:
   containers:
     - {name: first, image: x, command: [sleep, "100000"]}
-    - {name: second, image: x, command: [sleep, "100000"], env: [{name: WHO, value: second}]}
+    - {name: second, image: x, command: [sleep, "100000"], env: [{name: CONTAINER, value: second}]}
 ---
 apiVersion: v1
 kind: Pod
-metadata: {name: talker, namespace: terminals}
+metadata: {name: echo, namespace: terminals}
 spec: {containers: [{name: main, image: x, stdin: true, command: [cat]}]}
 ---
 apiVersion: v1
 kind: Pod
 metadata: {name: pending, namespace: terminals}
-spec: {nodeSelector: {no: such}, containers: [{name: main, image: x, command: [sleep, "100000"]}]}
+spec: {nodeSelector: {pool: missing}, containers: [{name: main, image: x, command: [sleep, "100000"]}]}
 ---
 apiVersion: v1
 kind: Pod

@@ -101,40 +101,40 @@ const deployment = {
 }
 
 const requests: readonly (readonly [string, object, readonly string[], 'allowed' | 'denied'])[] = [
-  ['a plain object passes', configMap('plain'), [], 'allowed'],
-  ['a policy denies', configMap('denied', { forbidden: 'yes' }), [], 'denied'],
-  ['a messageExpression matches the server', configMap('long-name-that-is-refused'), [], 'denied'],
-  ['a policy warns', configMap('warned', { odd: 'yes' }), [], 'allowed'],
-  ['a mutating policy labels', configMap('labelled', { label: 'me' }), [], 'allowed'],
+  ['an object that violates no policy', configMap('plain'), [], 'allowed'],
+  ['a policy denial', configMap('denied', { forbidden: 'yes' }), [], 'denied'],
+  ['a denial with a messageExpression', configMap('long-name-that-is-rejected'), [], 'denied'],
+  ['a policy warning', configMap('warned', { legacy: 'yes' }), [], 'allowed'],
+  ['a label added by a policy', configMap('labeled', { label: 'web' }), [], 'allowed'],
   [
-    'an update is compared with the stored object',
+    'an allowed update',
     configMap('stored', { a: '2' }),
     ['--operation', 'update'],
     'allowed',
   ],
   [
-    'a transition is denied',
+    'an update to a frozen key',
     configMap('stored', { a: '1', frozen: 'no' }),
     ['--operation', 'update'],
     'denied',
   ],
-  ['a deletion passes', configMap('stored'), ['--operation', 'delete'], 'allowed'],
-  ['a deletion is denied', configMap('kept'), ['--operation', 'delete'], 'denied'],
+  ['an allowed deletion', configMap('stored'), ['--operation', 'delete'], 'allowed'],
+  ['a denied deletion', configMap('critical'), ['--operation', 'delete'], 'denied'],
   ['a missing namespace', configMap('plain', {}, { namespace: 'absent' }), [], 'denied'],
-  ['a user without permissions', configMap('plain'), ['--as', 'nobody'], 'denied'],
+  ['a user without permissions', configMap('plain'), ['--as', 'guest'], 'denied'],
   [
     'an object that fails validation',
     {
       apiVersion: 'apps/v1',
       kind: 'Deployment',
-      metadata: { name: 'odd', namespace: 'traced' },
+      metadata: { name: 'invalid', namespace: 'traced' },
       spec: { replicas: 1 },
     },
     [],
     'denied',
   ],
   [
-    'a pod beyond the quota',
+    'a Pod that exceeds the quota',
     {
       apiVersion: 'v1',
       kind: 'Pod',
@@ -144,7 +144,7 @@ const requests: readonly (readonly [string, object, readonly string[], 'allowed'
     [],
     'denied',
   ],
-  ['a deployment, with its defaults', deployment, [], 'allowed'],
+  ['a Deployment with defaulted fields', deployment, [], 'allowed'],
   [
     'a Pod mutated by admission plugins',
     { ...podHeader('small'), spec: { containers: [{ name: 'a', image: 'a:1' }] } },
@@ -152,7 +152,7 @@ const requests: readonly (readonly [string, object, readonly string[], 'allowed'
     'allowed',
   ],
   [
-    'a service account of another namespace',
+    'a ServiceAccount without permissions',
     configMap('plain'),
     ['--as', 'system:serviceaccount:traced:default'],
     'denied',
@@ -191,7 +191,7 @@ it('prediction and dry run agree', async () => {
       const { verdict: observed, check } = checked.out.traces?.[index] ?? checked.out
       if (prediction.verdict !== verdict)
         mismatches.push(`${name}: predicted ${prediction.verdict}: ${JSON.stringify(prediction.status)}`)
-      if (observed !== verdict) mismatches.push(`${name}: the server says ${observed}`)
+      if (observed !== verdict) mismatches.push(`${name}: the dry run returned ${observed}`)
       mismatches.push(...(check?.differences ?? ['no dry run']).map(difference => `${name}: ${difference}`))
     }
     const code = batch.some(([, , , verdict]) => verdict === 'denied') ? 1 : 0
@@ -208,7 +208,7 @@ it('prediction and dry run agree', async () => {
 
 it.each([
   ['to an existing object requires patch', configMap('stored', { frozen: 'yes' }), 'allowed'],
-  ['of a new object also requires create', configMap('unstored'), 'denied'],
+  ['of a new object also requires create', configMap('new'), 'denied'],
 ] as const)('an apply %s', async (_title, object, verdict) => {
   const file = join(cluster.dir, 'applied.json')
   await writeFile(file, JSON.stringify(object))
@@ -241,11 +241,11 @@ it('attributes observed changes and denials to webhooks', async () => {
     }),
   )
   expect(out.object?.metadata.labels).toMatchObject({ hooked: 'yes' })
-  const denied = await trace(configMap('refused-by-hook', { hook: 'yes' }), '--dry-run')
+  const denied = await trace(configMap('rejected-by-hook', { hook: 'yes' }), '--dry-run')
   expect([denied.code, denied.out.verdict]).toEqual([1, 'denied'])
   expect(denied.out.steps).toContainEqual(
     expect.objectContaining({
-      webhook: 'refuse.traced.example.com',
+      webhook: 'reject.traced.example.com',
       outcome: 'denied',
       certainty: 'observed',
     }),
@@ -261,7 +261,7 @@ it('--assume-webhooks resolves an unknown verdict', async () => {
 it('stores nothing and sends webhooks only dry runs', async () => {
   const names = await cluster.kubectl(['get', 'cm', '-n', 'traced', '-o', 'name'])
   expect(names.stdout.trim().split('\n').sort()).toEqual([
-    'configmap/kept',
+    'configmap/critical',
     'configmap/kube-root-ca.crt',
     'configmap/stored',
   ])
@@ -286,7 +286,7 @@ it('runs a dry run over IPC and reports a forbidden user', async () => {
   expect(result).toMatchObject({ allowed: false, code: 422, differences: [] })
   const other = await app.client.call('admission.check', {
     context,
-    query: query({ user: { username: 'nobody', groups: [] } }),
+    query: query({ user: { username: 'guest', groups: [] } }),
   })
   expect(other).toMatchObject({ allowed: false, code: 403, differences: [] })
 })
@@ -340,20 +340,20 @@ it('updates a trace when policies change', async () => {
   }
   const stream = app.client.open('admission.trace', { context, query })
   await stream.until(view => view.state === 'traced' && view.trace.verdict === 'allowed', 20_000)
-  await apply(policy('late', '!has(object.data) || !has(object.data.late)', { message: 'too late' }))
+  await apply(policy('late', '!has(object.data) || !has(object.data.late)', { message: 'denied by the new policy' }))
   const denied = await stream.until(
     view => view.state === 'traced' && view.trace.verdict === 'denied',
     10_000,
   )
   expect(denied).toMatchObject({
-    trace: { status: { code: 422, message: expect.stringContaining('too late') } },
+    trace: { status: { code: 422, message: expect.stringContaining('denied by the new policy') } },
   })
   stream.close()
   await cluster.kubectl(['delete', 'validatingadmissionpolicies,validatingadmissionpolicybindings', 'late'])
 })
 
 it('audits existing objects against stored and draft policies', async () => {
-  const bound = await gatehouse(['audit', '--policy', 'kept', '-o', 'json', '--fail-on', 'error'])
+  const bound = await gatehouse(['audit', '--policy', 'critical', '-o', 'json', '--fail-on', 'error'])
   expect([bound.code, bound.stderr]).toEqual([0, ''])
   const draft = join(cluster.dir, 'draft.json')
   await writeFile(
@@ -361,8 +361,8 @@ it('audits existing objects against stored and draft policies', async () => {
     JSON.stringify({
       apiVersion: 'v1',
       kind: 'List',
-      items: policy('draft', 'object.metadata.name != "kept"', {
-        messageExpression: "'not ' + object.metadata.name",
+      items: policy('draft', 'object.metadata.name != "critical"', {
+        messageExpression: "'reserved name ' + object.metadata.name",
       }),
     }),
   )
@@ -381,7 +381,7 @@ it('audits existing objects against stored and draft policies', async () => {
   expect(JSON.parse(draftAudit.stdout)).toMatchObject({
     version: 1,
     findings: [
-      { policy: 'draft', effect: 'denied', message: 'not kept', change: 'new', object: { name: 'kept' } },
+      { policy: 'draft', effect: 'denied', message: 'reserved name critical', change: 'new', object: { name: 'critical' } },
     ],
   })
   const sarif = await gatehouse(['audit', '-f', draft, '-n', 'traced', '-o', 'sarif'])
@@ -393,7 +393,7 @@ it('audits existing objects against stored and draft policies', async () => {
 
 it.each([
   { args: ['trace'], code: 2, error: /Specify objects/ },
-  { args: ['trace', '-f', '/nowhere'], code: 2, error: /nowhere/ },
+  { args: ['trace', '-f', '/missing-file'], code: 2, error: /missing-file/ },
   { args: ['trace', '-f', 'FILE', '--operation', 'nonsense'], code: 2, error: /nonsense/ },
   {
     args: ['trace', '--resource', 'configmaps', '--name', 'absent', '-n', 'traced', '--operation', 'delete'],
@@ -401,7 +401,7 @@ it.each([
     error: /not found/,
   },
   { args: ['trace', '-f', 'FILE', '--as-group', 'x'], code: 2, error: /--as/ },
-  { args: ['audit', '-f', '/nowhere'], code: 2, error: /nowhere/ },
+  { args: ['audit', '-f', '/missing-file'], code: 2, error: /missing-file/ },
 ])('$args exits with code $code', async ({ args, code, error }) => {
   const file = join(cluster.dir, 'any.json')
   await writeFile(file, JSON.stringify(configMap('any')))
@@ -431,7 +431,7 @@ function configuration(): readonly object[] {
     namespace('traced', { traced: 'yes' }),
     namespace('limited', {}),
     configMap('stored', { a: '1', frozen: 'yes' }),
-    configMap('kept'),
+    configMap('critical'),
     {
       apiVersion: 'rbac.authorization.k8s.io/v1',
       kind: 'Role',
@@ -464,9 +464,9 @@ function configuration(): readonly object[] {
       metadata: { name: 'traced' },
       webhooks: [
         hook(
-          'refuse.traced.example.com',
-          '/traced/refuse',
-          `${isHooked} && object.metadata.name.startsWith("refused")`,
+          'reject.traced.example.com',
+          '/traced/reject',
+          `${isHooked} && object.metadata.name.startsWith("rejected")`,
         ),
       ],
     },
@@ -478,7 +478,7 @@ async function waitForPolicies(): Promise<void> {
   await cluster.webhook.setResponse('/traced/mutate', {
     patch: [{ op: 'add', path: '/metadata/labels', value: { hooked: 'yes' } }],
   })
-  await cluster.webhook.setResponse('/traced/refuse', { allowed: false, status: { message: 'no' } })
+  await cluster.webhook.setResponse('/traced/reject', { allowed: false, status: { message: 'denied by test' } })
   const waitFor = (command: string, text: string) =>
     vi.waitFor(
       async () => {
@@ -488,8 +488,8 @@ async function waitForPolicies(): Promise<void> {
       { timeout: 60_000, interval: 250 },
     )
   // The API server loads policies in order, so probe the last one of each kind.
-  await waitFor('delete configmap kept -n traced --dry-run=server', 'it is kept')
-  await waitFor('create configmap probe -n traced --from-literal=label=me --dry-run=server -o json', '"made"')
+  await waitFor('delete configmap critical -n traced --dry-run=server', 'cannot be deleted')
+  await waitFor('create configmap probe -n traced --from-literal=label=web --dry-run=server -o json', '"injected"')
   // Controllers fill in the quota status and create these objects.
   await waitFor('get quota small -n limited -o jsonpath={.status.used}', 'requests.cpu')
   await waitFor('get configmaps -n traced -o name', 'kube-root-ca.crt')

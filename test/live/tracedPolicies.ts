@@ -6,19 +6,19 @@ export const selector = { matchLabels: { traced: 'yes' } }
 export function policies(): readonly object[] {
   const hasData = 'has(object.data) && '
   return [
-    ...policy('forbidden', `!(${hasData}"forbidden" in object.data)`, { message: 'that is forbidden' }),
+    ...policy('forbidden', `!(${hasData}"forbidden" in object.data)`, { message: 'the forbidden key is not allowed' }),
     ...policy('names', 'object.metadata.name.size() < 20', {
-      messageExpression: "object.metadata.name + ' is ' + string(object.metadata.name.size()) + ' long'",
+      messageExpression: "object.metadata.name + ' is ' + string(object.metadata.name.size()) + ' characters long'",
     }),
-    ...policy('odd', `!(${hasData}"odd" in object.data)`, { message: 'that is odd' }, undefined, ['Warn']),
+    ...policy('legacy', `!(${hasData}"legacy" in object.data)`, { message: 'deprecated key' }, undefined, ['Warn']),
     ...policy(
       'frozen',
       'oldObject == null || !has(oldObject.data) || !("frozen" in oldObject.data) || !has(object.data) || !("frozen" in object.data) || oldObject.data.frozen == object.data.frozen',
       {
-        message: 'frozen stays',
+        message: 'the frozen key is immutable',
       },
     ),
-    ...policy('kept', 'oldObject.metadata.name != "kept"', { message: 'it is kept' }, ['DELETE']),
+    ...policy('critical', 'oldObject.metadata.name != "critical"', { message: 'cannot be deleted' }, ['DELETE']),
     {
       apiVersion: group,
       kind: 'MutatingAdmissionPolicy',
@@ -31,12 +31,12 @@ export function policies(): readonly object[] {
             { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] },
           ],
         },
-        matchConditions: [{ name: 'asks', expression: `${hasData}"label" in object.data` }],
+        matchConditions: [{ name: 'has-label-key', expression: `${hasData}"label" in object.data` }],
         mutations: [
           {
             patchType: 'ApplyConfiguration',
             applyConfiguration: {
-              expression: 'Object{metadata: Object.metadata{labels: {"made": object.data.label}}}',
+              expression: 'Object{metadata: Object.metadata{labels: {"injected": object.data.label}}}',
             },
           },
         ],

@@ -28,7 +28,7 @@ const largeFileBytes = 1_000_000 * Number(process.env.GATEHOUSE_COPY_MEGABYTES ?
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'transfers-'))
-  await Promise.all(['there', 'here', 'bare', 'slow'].map(name => mkdir(join(folder, name))))
+  await Promise.all(['remote', 'local', 'no-tar', 'slow'].map(name => mkdir(join(folder, name))))
   await writePrograms()
   cluster = sharedCluster()
   proxy = await startProxy(cluster)
@@ -45,8 +45,8 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-const localPath = (name: string): string => join(folder, 'here', name)
-const remotePath = (name: string): string => join(folder, 'there', name)
+const localPath = (name: string): string => join(folder, 'local', name)
+const remotePath = (name: string): string => join(folder, 'remote', name)
 
 /** Has three containers: a normal one, one without tar, and one whose tar pauses midway. */
 function pod(): object {
@@ -61,8 +61,8 @@ function pod(): object {
     metadata: { name: 'files', namespace: 'default' },
     spec: {
       containers: [
-        container('usual'),
-        container('bare', join(folder, 'bare')),
+        container('main'),
+        container('no-tar', join(folder, 'no-tar')),
         container('slow', `${join(folder, 'slow')}:${process.env.PATH}`),
       ],
     },
@@ -72,7 +72,7 @@ function pod(): object {
 async function writePrograms(): Promise<void> {
   const path = (name: string): string => execFileSync('which', [name]).toString().trim()
   for (const name of ['sh', 'cat', 'mkdir', 'mv', 'rm', 'chmod', 'sleep'])
-    await symlink(path(name), join(folder, 'bare', name))
+    await symlink(path(name), join(folder, 'no-tar', name))
   const slowTar = join(folder, 'slow', 'tar')
   const script = `#!/bin/sh
 echo $$ > ${folder}/slow/pid
@@ -86,7 +86,7 @@ esac
   await chmod(slowTar, 0o755)
 }
 
-const containerRef = (container = 'usual') => ({ context, namespace: 'default', pod: 'files', container })
+const containerRef = (container = 'main') => ({ context, namespace: 'default', pod: 'files', container })
 
 async function start(
   direction: Transfer['direction'],
@@ -143,17 +143,17 @@ const unusualNames = [
 ]
 
 async function writeTree(root: string): Promise<void> {
-  await mkdir(join(root, 'deep/er/est'), { recursive: true })
+  await mkdir(join(root, 'deep/a/b'), { recursive: true })
   for (const name of unusualNames) await writeFile(join(root, name), `content of ${name}`)
   await writeFile(join(root, 'empty'), '')
   await mkdir(join(root, 'empty folder'))
-  await writeFile(join(root, 'deep/er/est/tool'), '#!/bin/sh\n', { mode: 0o755 })
+  await writeFile(join(root, 'deep/a/b/tool'), '#!/bin/sh\n', { mode: 0o755 })
   await writeFile(join(root, 'deep/private'), 'x', { mode: 0o600 })
-  await writeFile(join(root, 'big'), Buffer.alloc(largeFileBytes, 'all work and no play '))
+  await writeFile(join(root, 'big'), Buffer.alloc(largeFileBytes, 'sample file content '))
   await writeFile(join(root, 'sparse'), '')
   await truncate(join(root, 'sparse'), 5_000_000)
   await symlink('../big', join(root, 'deep/link'))
-  await symlink('nothing', join(root, 'dangling'))
+  await symlink('missing', join(root, 'dangling'))
 }
 
 it('round-trips a directory tree byte for byte, with permissions and links', async () => {
@@ -165,15 +165,15 @@ it('round-trips a directory tree byte for byte, with permissions and links', asy
   expectEqual(localPath('tree'), remotePath('tree'))
   const fetched = await expectCopied('fromContainer', {
     source: remotePath('tree'),
-    destination: localPath('back'),
+    destination: localPath('downloaded'),
   })
-  expectEqual(localPath('tree'), localPath('back'))
+  expectEqual(localPath('tree'), localPath('downloaded'))
   expect(fetched.bytes).toBe(sent.bytes)
   expect([sent.totalBytes, fetched.files]).toEqual([sent.bytes, sent.files])
   const seconds = ((sent.endedAt ?? 0) - sent.startedAt + (fetched.endedAt ?? 0) - fetched.startedAt) / 1000
   reportFigure('transfers.bytes', sent.bytes + fetched.bytes, 'bytes', 'equal both ways')
   reportFigure('transfers.rate', Math.round((sent.bytes + fetched.bytes) / seconds / 1e6), 'MB/s', 'report')
-  expect(readdirSync(join(folder, 'there'))).toEqual(['tree'])
+  expect(readdirSync(join(folder, 'remote'))).toEqual(['tree'])
 })
 
 it('lists a container directory with unusual file names', async () => {
@@ -184,10 +184,10 @@ it('lists a container directory with unusual file names', async () => {
   expect(listing.files.map(({ name }) => name).sort()).toEqual(readdirSync(localPath('tree')).sort())
   const byName = new Map(listing.files.map(file => [file.name, file]))
   expect(byName.get('big')).toMatchObject({ type: 'file', size: largeFileBytes })
-  expect(byName.get('dangling')).toMatchObject({ type: 'link', target: 'nothing' })
+  expect(byName.get('dangling')).toMatchObject({ type: 'link', target: 'missing' })
   expect(byName.get('deep')).toMatchObject({ type: 'folder' })
   const error = await catchError(
-    gatehouse.client.call('transfers.folder', { ...containerRef(), path: remotePath('nothing') }),
+    gatehouse.client.call('transfers.folder', { ...containerRef(), path: remotePath('missing') }),
   )
   expect(error).toMatchObject({ kind: 'gone', message: expect.stringContaining('The folder does not exist') })
 })
@@ -195,7 +195,7 @@ it('lists a container directory with unusual file names', async () => {
 it('copies a file into a directory and overwrites only when allowed', async () => {
   await writeFile(localPath('note'), 'new')
   await writeFile(remotePath('note'), 'old')
-  const request = { source: localPath('note'), destination: join(folder, 'there') }
+  const request = { source: localPath('note'), destination: join(folder, 'remote') }
   const rejected = await waitForEnd(await start('toContainer', request))
   expect(rejected).toMatchObject({ phase: 'failed', reason: { reason: 'AlreadyExists' } })
   expect(await readFile(remotePath('note'), 'utf8')).toBe('old')
@@ -204,7 +204,7 @@ it('copies a file into a directory and overwrites only when allowed', async () =
   expect(await readFile(remotePath('note'), 'utf8')).toBe('new')
 
   await writeFile(localPath('note'), 'mine')
-  const back = { source: remotePath('note'), destination: join(folder, 'here') }
+  const back = { source: remotePath('note'), destination: join(folder, 'local') }
   expect((await waitForEnd(await start('fromContainer', back))).reason).toMatchObject({
     reason: 'AlreadyExists',
   })
@@ -214,42 +214,42 @@ it('copies a file into a directory and overwrites only when allowed', async () =
 
 it('merges a directory into an existing one', async () => {
   for (const [root, direction] of [
-    [localPath('set'), 'toContainer'],
-    [remotePath('set'), 'fromContainer'],
+    [localPath('merged'), 'toContainer'],
+    [remotePath('merged'), 'fromContainer'],
   ] as const) {
     const targetPath = direction === 'toContainer' ? remotePath : localPath
-    await rm(targetPath('set'), { recursive: true, force: true })
+    await rm(targetPath('merged'), { recursive: true, force: true })
     await mkdir(join(root, 'a'), { recursive: true })
     await writeFile(join(root, 'a/new'), direction)
-    await mkdir(targetPath('set/a'), { recursive: true })
-    await writeFile(targetPath('set/a/new'), 'old')
-    await writeFile(targetPath('set/a/own'), 'stays')
-    const destination = join(folder, direction === 'toContainer' ? 'there' : 'here')
+    await mkdir(targetPath('merged/a'), { recursive: true })
+    await writeFile(targetPath('merged/a/new'), 'old')
+    await writeFile(targetPath('merged/a/existing'), 'unchanged')
+    const destination = join(folder, direction === 'toContainer' ? 'remote' : 'local')
     await expectCopied(direction, { source: root, destination }, { overwrite: true })
-    expect(await readFile(targetPath('set/a/new'), 'utf8')).toBe(direction)
-    expect(await readFile(targetPath('set/a/own'), 'utf8')).toBe('stays')
+    expect(await readFile(targetPath('merged/a/new'), 'utf8')).toBe(direction)
+    expect(await readFile(targetPath('merged/a/existing'), 'utf8')).toBe('unchanged')
   }
 })
 
 it('skips and reports pipes and links that escape the destination, and copies the rest', async () => {
-  await mkdir(remotePath('odd'))
-  await symlink('/etc/passwd', remotePath('odd/passwd'))
-  await symlink('../../here', remotePath('odd/up'))
-  execFileSync('mkfifo', [remotePath('odd/pipe')])
-  await writeFile(remotePath('odd/file'), 'fine')
+  await mkdir(remotePath('special'))
+  await symlink('/etc/passwd', remotePath('special/passwd'))
+  await symlink('../../local', remotePath('special/up'))
+  execFileSync('mkfifo', [remotePath('special/pipe')])
+  await writeFile(remotePath('special/file'), 'fine')
   const transfer = await waitForEnd(
-    await start('fromContainer', { source: remotePath('odd'), destination: localPath('odd') }),
+    await start('fromContainer', { source: remotePath('special'), destination: localPath('special') }),
   )
   expect(transfer).toMatchObject({ phase: 'done', skippedCount: 3 })
   expect(transfer.skipped.map(({ path }) => path.replace('./', '')).sort()).toEqual(['passwd', 'pipe', 'up'])
-  expect(readdirSync(localPath('odd'))).toEqual(['file'])
+  expect(readdirSync(localPath('special'))).toEqual(['file'])
 })
 
 /** Starts a transfer and waits until it is partway through. It stalls until `slow/hold` is removed. */
 async function startStalledTransfer(direction: Transfer['direction']): Promise<string> {
   await writeFile(join(folder, 'slow/hold'), '')
   const source = direction === 'toContainer' ? localPath('large') : remotePath('large')
-  const destination = direction === 'toContainer' ? remotePath('cut') : localPath('cut')
+  const destination = direction === 'toContainer' ? remotePath('partial') : localPath('partial')
   await writeFile(source, '')
   await truncate(source, 80_000_000)
   const id = await start(direction, { source, destination }, { container: 'slow' })
@@ -271,8 +271,8 @@ function isRunning(): boolean {
 
 const expectCleanedUp = async (): Promise<void> => {
   const leftovers = () =>
-    ['here', 'there'].flatMap(item =>
-      readdirSync(join(folder, item)).filter(name => /^cut|gatehouse/.test(name)),
+    ['local', 'remote'].flatMap(item =>
+      readdirSync(join(folder, item)).filter(name => /^partial|gatehouse/.test(name)),
     )
   await eventually(() => leftovers().length === 0)
   expect(leftovers()).toEqual([])
@@ -331,14 +331,14 @@ it.each(['fromContainer', 'toContainer'] as const)(
       return false
     })
     const leftovers = Math.max(0, Math.floor((after - before) / cuts))
-    reportFigure('transfers.leak', leftovers, 'open files of each copy', '0')
+    reportFigure('transfers.leak', leftovers, 'open files per transfer', '0')
     expect(leftovers).toBe(0)
   },
 )
 
 it('without tar, copies single files and reports an error for directories', async () => {
   await writeFile(localPath('single'), Buffer.alloc(700_000, 'x'), { mode: 0o755 })
-  const bare = { container: 'bare' }
+  const bare = { container: 'no-tar' }
   await expectCopied(
     'toContainer',
     { source: localPath('single'), destination: remotePath('single one') },
@@ -354,12 +354,12 @@ it('without tar, copies single files and reports an error for directories', asyn
     ['toContainer', localPath('tree')],
     ['fromContainer', remotePath('tree')],
   ] as const) {
-    const request = { source, destination: direction === 'toContainer' ? remotePath('no') : localPath('no') }
+    const request = { source, destination: direction === 'toContainer' ? remotePath('copy') : localPath('copy') }
     const transfer = await waitForEnd(await start(direction, request, bare))
     expect(transfer).toMatchObject({ phase: 'failed', reason: { reason: 'NoTar' } })
   }
   const listing = await gatehouse.client.call('transfers.folder', {
-    ...containerRef('bare'),
+    ...containerRef('no-tar'),
     path: remotePath('tree'),
   })
   expect(listing.files.map(({ name }) => name).sort()).toEqual(readdirSync(localPath('tree')).sort())
@@ -391,10 +391,10 @@ it('rejects transfers in the sample cluster and in read-only contexts', async ()
   expect(await catchError(gatehouse.client.call('transfers.folder', sample))).toMatchObject({
     reason: 'NoCluster',
   })
-  await gatehouse.client.call('settings.change', { protectedContexts: ['*'] })
+  await gatehouse.client.call('mergedtings.change', { protectedContexts: ['*'] })
   for (const rejected of await Promise.all([
     catchError(gatehouse.client.call('transfers.folder', { ...containerRef(), path: '/' })),
-    catchError(start('fromContainer', { source: remotePath('note'), destination: localPath('protected') })),
+    catchError(start('fromContainer', { source: remotePath('note'), destination: localPath('read-only') })),
   ])) {
     expect(rejected).toMatchObject({ kind: 'invalid', reason: 'ProtectedContext' })
   }

@@ -23,7 +23,7 @@ afterAll(async () => {
   await prometheus?.stop()
 })
 
-const names = ['plain', 'sidecar', 'initial', 'whole', 'two']
+const names = ['plain', 'sidecar', 'with-init', 'pod-level', 'two']
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
 async function kubectl(...args: readonly string[]): Promise<string> {
@@ -41,10 +41,10 @@ it('reports missing metrics, and node totals match kubectl describe', async () =
   let matched = 0
   for (const node of nodes) {
     const name = node.replace('node/', '')
-    const described = parseAllocated(await kubectl('describe', 'node', name))
+    const expected = parseAllocated(await kubectl('describe', 'node', name))
     const result = usage.nodes.find(item => item.name === name)
     const actual = [result?.cpu, result?.memory].flatMap(item => [item?.requests, item?.limits])
-    expect(actual, name).toEqual(described)
+    expect(actual, name).toEqual(expected)
     matched++
   }
   stream.close()
@@ -75,7 +75,7 @@ it('usage matches kubectl top, and lists sort by it', async () => {
   )
   const stream = openClusterUsage()
   const { nodes: usedNodes } = await stream.until(
-    ({ nodes: result }) => result.filter(item => item.cpu.used !== null).length === nodes.length,
+    value => value.nodes.filter(item => item.cpu.used !== null).length === nodes.length,
     60_000,
   )
   stream.close()
@@ -114,9 +114,9 @@ async function expectSortedByUsage(): Promise<void> {
   const hasOrder = (names: string) =>
     view.until(({ keys }) => keys.map(key => key.split('|').at(-1)).join() === names)
   // CPU in millicores: `plain` uses 7 × 12.3, just above `sidecar` with 6 × 12.3 + 7.
-  await hasOrder('plain,sidecar,initial,whole,two')
+  await hasOrder('plain,sidecar,with-init,pod-level,two')
   view.update({ sort: { column: 'Memory', descending: true } })
-  await hasOrder('two,whole,initial,sidecar,plain')
+  await hasOrder('two,pod-level,with-init,sidecar,plain')
   view.close()
 }
 
@@ -201,7 +201,7 @@ it("groups cluster events and lists an object's events individually", async () =
 })
 
 function hasScheduledPods(usage: ClusterUsage): boolean {
-  return usage.nodes.reduce((sum, { pods: count }) => sum + count, 0) >= names.length
+  return usage.nodes.reduce((sum, node) => sum + node.pods, 0) >= names.length
 }
 
 /** Parses CPU (millicores) and memory (bytes) requests and limits from `kubectl describe node`. */
@@ -267,23 +267,23 @@ overhead: {podFixed: {cpu: 25m, memory: 10Mi}}
   'sidecar',
   `{initContainers: [{name: second, ${sleepContainer}, restartPolicy: Always, resources: {requests: {cpu: 50m, memory: 32Mi}}}], containers: [{name: main, ${sleepContainer}, resources: {requests: {cpu: "0.2", memory: 1e8}}}]}`,
 )}---${pod(
-  'initial',
+  'with-init',
   `{initContainers: [{name: first, image: "true:1", command: ["true"], resources: {requests: {cpu: 700m, memory: 16Mi}}}], containers: [{name: main, ${sleepContainer}, resources: {requests: {cpu: 100m, memory: 64Mi}, limits: {memory: 64Mi}}}]}`,
 )}---${pod(
-  'whole',
+  'pod-level',
   `{resources: {requests: {cpu: 300m, memory: 200Mi}, limits: {cpu: "1", memory: 256Mi}}, containers: [{name: main, ${sleepContainer}, resources: {requests: {cpu: 100m}}}]}`,
 )}---${pod('two', `{containers: [{name: main, ${sleepContainer}}, {name: second, ${sleepContainer}, resources: {limits: {cpu: 150m}}}]}`)}`
 
 const viewerRbac = `
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-metadata: {name: sees-pods}
+metadata: {name: pod-reader}
 rules:
   - {apiGroups: [""], resources: [pods, nodes, resourcequotas], verbs: [get, list, watch]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: viewer-sees-pods}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: sees-pods}
+metadata: {name: viewer-pod-reader}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: pod-reader}
 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: viewer}]
 `

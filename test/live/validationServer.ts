@@ -113,8 +113,8 @@ export class TraceComparer {
     const object = { ...manifest, metadata: { ...objectOf(manifest.metadata), namespace: scope } }
     return createRequest({
       ...(old ? { operation: 'UPDATE', verb: 'update' } : {}),
-      ...{ resource: { group, version, resource }, kind: { group, version, kind } },
-      ...{ namespace: scope, name: textAt(object, 'metadata', 'name'), object, oldObject: old, dryRun },
+      resource: { group, version, resource }, kind: { group, version, kind },
+      namespace: scope, name: textAt(object, 'metadata', 'name'), object, oldObject: old, dryRun,
       user: { username: 'admin', groups: ['system:masters'] },
     })
   }

@@ -38,12 +38,11 @@ function crd(apiVersion: string, kind: string, plural: string, scope = 'Cluster'
   )
 }
 
-const [reports, openReports, kyverno] = [
-  'wgpolicyk8s.io/v1alpha2',
-  'openreports.io/v1alpha1',
-  'policies.kyverno.io/v1',
-]
-const [templates, constraints] = ['templates.gatekeeper.sh/v1', 'constraints.gatekeeper.sh/v1beta1']
+const reports = 'wgpolicyk8s.io/v1alpha2'
+const openReports = 'openreports.io/v1alpha1'
+const kyverno = 'policies.kyverno.io/v1'
+const templates = 'templates.gatekeeper.sh/v1'
+const constraints = 'constraints.gatekeeper.sh/v1beta1'
 const names = Array.from({ length: 25 }, (_, index) => `s${index}`)
 const report = (apiVersion: string, kind: string, namespace: string | undefined, message: string) =>
   object(
@@ -172,10 +171,10 @@ it('starts watching reports only after their CRDs are installed', async () => {
       crd(openReports, 'ClusterReport', 'clusterreports'),
       crd(kyverno, 'ValidatingPolicy', 'validatingpolicies'),
       crd(kyverno, 'PolicyException', 'policyexceptions', 'Namespaced'),
-      ...[namespace('kyverno', 'no'), kyvernoController],
+      namespace('kyverno', 'no'), kyvernoController,
       crd(templates, 'ConstraintTemplate', 'constrainttemplates'),
       crd(constraints, 'Owner', 'owner'),
-      ...[namespace('one', 'yes'), namespace('two', 'no'), service('other', 'two')],
+      namespace('one', 'yes'), namespace('two', 'no'), service('other', 'two'),
       ...names.map(name => service(name, 'one')),
     ]),
   )
@@ -184,13 +183,10 @@ it('starts watching reports only after their CRDs are installed', async () => {
   await cluster.kubectl(['get', 'policyexceptions', '--all-namespaces'])
   await cluster.apply(
     documents([
-      ...[report(reports, 'PolicyReport', 'one', '=same'), report(openReports, 'Report', 'one', '=same')],
-      ...[
-        report(reports, 'PolicyReport', 'two', 'two'),
-        report(reports, 'ClusterPolicyReport', undefined, 'a'),
-      ],
+      report(reports, 'PolicyReport', 'one', '=same'), report(openReports, 'Report', 'one', '=same'),
+      report(reports, 'PolicyReport', 'two', 'two'), report(reports, 'ClusterPolicyReport', undefined, 'a'),
       report(openReports, 'ClusterReport', undefined, 'b'),
-      ...[template('not input.review.object.metadata.labels.owner'), constraint(['one'])],
+      template('not input.review.object.metadata.labels.owner'), constraint(['one']),
       policy('object.metadata.namespace == "one"'),
     ]),
   )
@@ -332,7 +328,7 @@ it('counts a CronJob with its Job and Pods once in the table, the summary, a pre
     namespace: 'default',
     name,
   }))
-  const results = [{ source: 'kyverno', policy: 'pods', result: 'fail', message: 'no', resources }]
+  const results = [{ source: 'kyverno', policy: 'pods', result: 'fail', message: 'denied', resources }]
   await cluster.apply(documents([...pods, object(reports, 'PolicyReport', 'pods', { results })]))
 
   const query = { start: 0, count: 10 }

@@ -85,7 +85,7 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
     ['nginx', 'nginx', 'polling', 'Falling back to polling'],
     ['buffered', bufferBody, 'polling', 'Falling back to polling'],
     ['no-bookmarks', dropBookmarks, 'listWatch', 'Falling back to list and watch'],
-  ])('keeps views and the CLI current behind %s', async ([namespace, relay, mode, notice], test) => {
+  ])('keeps views and the CLI current behind the %s proxy', async ([namespace, relay, mode, notice], test) => {
     const { expect } = test
     const kubeconfig = await prepare(namespace, relay, test)
     const output = watchInCli(namespace, kubeconfig, test)

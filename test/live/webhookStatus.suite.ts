@@ -62,10 +62,10 @@ beforeAll(async () => {
     webhook('update', 'UPDATE', 'configmaps', condition('has(object.data.key)')),
     webhook('delete', 'DELETE', 'configmaps'),
     webhook('deny', 'CREATE', 'deployments', { clientConfig: cluster.webhook.clientConfig('/deny') }),
-    webhook('never', 'CREATE', 'configmaps', condition('object.metadata.name == "other"')),
+    webhook('unmatched', 'CREATE', 'configmaps', condition('object.metadata.name == "other"')),
     webhook('custom', 'CREATE', 'probes'),
     webhook('ignored', 'CREATE', 'secrets', { failurePolicy: 'Ignore' }),
-    webhook('open', 'CREATE', 'secrets', {
+    webhook('fail-open', 'CREATE', 'secrets', {
       failurePolicy: 'Ignore',
       clientConfig: { ...cluster.webhook.clientConfig('/allow'), caBundle: wrongCa },
     }),
@@ -144,13 +144,13 @@ it.each([
   ['viewer', 'update', /^passed update ConfigMap hooks\/a/],
   ['viewer', 'delete', /^passed delete ConfigMap hooks\/a/],
   ['viewer', 'deny', /^passed create Deployment .*denied the request/],
-  ['viewer', 'never', /^unknown .*Could not build a request/],
+  ['viewer', 'unmatched', /^unknown .*Could not build a request/],
   ['viewer', 'custom', /^unknown .*Another step rejected.*size/],
   ['viewer', 'ignored', /^unknown .*failurePolicy Ignore/],
-  ['viewer', 'open', /^unknown .*failurePolicy Ignore/],
+  ['viewer', 'fail-open', /^unknown .*failurePolicy Ignore/],
   ['admin', 'ignored', /^passed/],
-  ['admin', 'open', /^failed/],
-])('user %s tests webhook %s', async (user, name, expected) => {
+  ['admin', 'fail-open', /^failed/],
+])('reports the outcome when %s tests the %s webhook', async (user, name, expected) => {
   const { outcome, request, message } = await runTest(user, name)
   expect(`${outcome} ${request} ${message}`).toMatch(expected)
 })

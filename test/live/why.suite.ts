@@ -245,9 +245,9 @@ describe('a conversion webhook without a Service', () => {
       code: 500,
       differences: [],
     })
-    const stored = pool.replace('v1beta1', 'v1')
-    expect((await gatehouse('trace -f -', stored)).verdict).toBe('allowed')
-    expect((await kubectl('create --dry-run=server -f -', stored)).code).toBe(0)
+    const storageVersionPool = pool.replace('v1beta1', 'v1')
+    expect((await gatehouse('trace -f -', storageVersionPool)).verdict).toBe('allowed')
+    expect((await kubectl('create --dry-run=server -f -', storageVersionPool)).code).toBe(0)
   })
 
   it('makes the kind unreadable, and is not reported as throttling', async () => {

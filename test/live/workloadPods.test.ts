@@ -60,7 +60,7 @@ const causes: readonly Cause[] = [
   { name: 'range', namespace: 'ranged', container: { resources: { limits: { memory: '1Gi' } } } },
   { name: 'security', namespace: 'locked', spec: { hostPID: true } },
   { name: 'account', spec: { serviceAccountName: 'robot' } },
-  { name: 'fine' },
+  { name: 'none' },
 ]
 const kinds = [
   'Deployment',
@@ -141,8 +141,8 @@ describe('a workload whose Pods will be denied', () => {
   it('by-webhook reports the webhook, and a dry run shows that it is unreachable', async () => {
     const { code, stdout } = await cli(['trace', '-f', file('by-webhook'), '--fail-on-pods'])
     expect([code, stdout]).toEqual([3, expect.stringContaining('Depends on pods.guard.example.com.')])
-    const [checked] = await traces(['-f', file('by-webhook'), '--dry-run'])
-    expect(checked?.pods).toMatchObject({
+    const [trace] = await traces(['-f', file('by-webhook'), '--dry-run'])
+    expect(trace?.pods).toMatchObject({
       verdict: 'denied',
       status: {
         code: 500,
@@ -152,7 +152,7 @@ describe('a workload whose Pods will be denied', () => {
   })
 
   it('is not reported as allowed to a user who cannot read the policies', async () => {
-    const object = workload('Deployment', { name: 'own', namespace: 'broken' })
+    const object = workload('Deployment', { name: 'web', namespace: 'broken' })
     await kubectl('create rolebinding team -n broken --clusterrole=edit --user=team'.split(' '))
     const listAsTeam = 'get deployments -n broken --as=team'.split(' ')
     await expect.poll(async () => (await cluster.kubectl(listAsTeam)).code).toBe(0)
@@ -175,7 +175,7 @@ describe('documents that depend on earlier ones', () => {
     ['namespace', ['allowed', 'allowed']],
     ['definition', ['allowed', 'allowed']],
     ['policy', ['allowed', 'allowed', 'denied']],
-  ])('%s', async (name, expected) => {
+  ])('traces the documents of %s.yaml in order', async (name, expected) => {
     const args = ['-f', join(cases, 'several', `${name}.yaml`)]
     const created = await traces(args)
     const applied = await traces([...args, '--operation=patch'])
@@ -266,7 +266,7 @@ describe('Pod verdicts and the real controllers', () => {
     message.replace(/pods "[^"]*"/, 'pods').replace(/\s+/g, ' ')
   const indexed = scenarios.map((item, index) => ({ ...item, index }))
 
-  it.each(indexed.filter(({ cause }) => cause !== 'fine'))(
+  it.each(indexed.filter(({ cause }) => cause !== 'none'))(
     "predicts the controller's error for a $kind blocked by $cause",
     ({ cause, object, index }) => {
       const reported = withoutPodName(findFailure(object.metadata.name))
@@ -279,7 +279,7 @@ describe('Pod verdicts and the real controllers', () => {
     },
   )
 
-  it.each(indexed.filter(({ cause }) => cause === 'fine'))(
+  it.each(indexed.filter(({ cause }) => cause === 'none'))(
     'builds the Pod of a $kind like its controller',
     async ({ object, index }) => {
       const shape = (pod: unknown): object => ({

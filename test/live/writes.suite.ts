@@ -79,7 +79,7 @@ apiVersion: v1
 kind: Namespace
 metadata: { name: planned }
 ---
-apiVersion: nowhere.example.com/v1
+apiVersion: unknown.example.com/v1
 kind: Gadget
 metadata: { name: g }
 `
@@ -91,7 +91,7 @@ metadata: { name: g }
     'apply Widget planned/one',
     'apply Gadget g',
   ])
-  expect(plan.steps[4]?.problem?.message).toMatch(/does not serve kind Gadget in nowhere.example.com\/v1/)
+  expect(plan.steps[4]?.problem?.message).toMatch(/does not serve kind Gadget in unknown.example.com\/v1/)
   expect(plan.steps[4]?.position).toEqual({ line: 32, column: 1 })
   expect(plan.steps[3]).toMatchObject({ dependsOn: [0, 1], isPreviewed: false })
   const run = await app.waitForRun(await app.send(plan))
@@ -165,7 +165,7 @@ it('never overwrites a value that changed after the review, but tolerates unrela
 })
 
 it('applies only the edited fields, and removes deleted fields regardless of their manager', async () => {
-  await cluster.apply(`${configMap('edited', { a: '1', b: '2', c: '3' })}`)
+  await cluster.apply(configMap('edited', { a: '1', b: '2', c: '3' }))
   const { handlers } = app.engine
   const { id } = await handlers['writes.openDraft'](
     { context: app.context, ref: ref(configMaps, 'edited') },
@@ -246,12 +246,12 @@ spec:
           properties: { ids: { type: array, x-kubernetes-list-type: set, items: { type: integer } } }
 ---
 { apiVersion: example.com/v1, kind: Counter, metadata: { name: c }, count: 9007199254740993,
-  ids: [9223372036854775807], whole: [-9223372036854775807, one] }`)
+  ids: [9223372036854775807], mixed: [-9223372036854775807, one] }`)
   const { handlers } = app.engine
   const { context } = app
   const counter = ref({ group: 'example.com', version: 'v1', resource: 'counters' }, 'c')
   const stored = async () =>
-    (await cluster.kubectl(['get', 'counter', 'c', '-o', 'jsonpath={.count} {.ids} {.whole}'])).stdout
+    (await cluster.kubectl(['get', 'counter', 'c', '-o', 'jsonpath={.count} {.ids} {.mixed}'])).stdout
   const view = handlers['objects.watch']({ context, ref: counter }, () => undefined)
   for (const method of [apply(), { type: 'replace' } as const]) {
     const { id } = await handlers['writes.openDraft']({ context, ref: counter }, signal)
@@ -259,7 +259,7 @@ spec:
     const plan = await app.plan(text, { draft: id, method })
     expect(plan.steps[0]?.changes).toMatchObject([
       { field: 'count', before: '9007199254740993', after: '9007199254740992', cause: { by: 'mine' } },
-      { field: 'whole' },
+      { field: 'mixed' },
     ])
     const run = await app.waitForRun(await app.send(plan))
     expect(await stored()).toBe('9007199254740992 [9223372036854775807] [-9223372036854775807,"two"]')
@@ -267,7 +267,7 @@ spec:
       await app.send(await handlers['writes.undo']({ entries: [run.steps[0]?.entry ?? ''] }, signal)),
     )
     expect(await stored()).toBe('9007199254740993 [9223372036854775807] [-9223372036854775807,"one"]')
-    await eventually('the view has every digit', () => view.take()?.object?.count === 9007199254740993n)
+    await eventually('the view shows the exact value', () => view.take()?.object?.count === 9007199254740993n)
   }
   view.close()
 })
@@ -278,7 +278,7 @@ it('plans and sends create, replace and all three patch types', async () => {
   const duplicate = await app.plan(configMap('methods', { a: '1' }), { method: { type: 'create' } })
   expect(duplicate.steps[0]?.problem).toMatchObject({ kind: 'conflict', reason: 'AlreadyExists' })
   const { handlers } = app.engine
-  const opened = () =>
+  const openDraft = () =>
     handlers['writes.openDraft']({ context: app.context, ref: ref(configMaps, 'methods') }, signal)
   for (const [patchType, text] of [
     ['merge', '{"data":{"b":"2"}}'],
@@ -286,11 +286,11 @@ it('plans and sends create, replace and all three patch types', async () => {
     ['json', '- { op: add, path: /data/d, value: "4" }'],
   ] as const) {
     // A successful write discards its draft, so open a new one each time.
-    const { id } = await opened()
+    const { id } = await openDraft()
     const run = await app.write(text, { draft: id, method: { type: 'patch', patchType } })
     expect(run.phase, patchType).toBe('done')
   }
-  const { id } = await opened()
+  const { id } = await openDraft()
   const { text } = app.getDraft(id)
   const replaced = text.replace('  a: "1"\n', '').replace('"4"', '"5"')
   const run = await app.write(replaced, { draft: id, method: { type: 'replace' } })
@@ -321,12 +321,12 @@ it('undoes a write from history, keeps later changes and stores no Secret data o
   await cluster.kubectl(['patch', 'configmap', 'undone', '--type=merge', '-p', '{"data":{"z":"theirs"}}'])
   // An unrelated change after the review does not block the undo.
   const reviewed = await handlers['writes.undo']({ entries: [(await latestEntry()).id] }, signal)
-  await cluster.kubectl(['annotate', 'configmap', 'undone', 'seen=by-another'])
+  await cluster.kubectl(['annotate', 'configmap', 'undone', 'note=unrelated'])
   expect((await app.waitForRun(await app.send(reviewed))).phase).toBe('done')
   const undone = await app.get(ref(configMaps, 'undone'))
   expect([undone.data, undone.metadata.annotations]).toEqual([
     { a: '1', b: '1', z: 'theirs' },
-    { seen: 'by-another' },
+    { note: 'unrelated' },
   ])
   const plan = await handlers['writes.undo']({ entries: [creation.id] }, signal)
   expect(plan.steps[0]?.method).toBe('DELETE')
@@ -402,7 +402,7 @@ spec: { policyName: team-label }
 `)
   const text = `apiVersion: v1
 kind: Service
-metadata: { name: labelled }
+metadata: { name: labeled }
 spec: { selector: { app: a, tier: b }, ports: [{ port: 80 }] }
 `
   const causes = async () => {
@@ -411,7 +411,7 @@ spec: { selector: { app: a, tier: b }, ports: [{ port: 80 }] }
   }
   // The API server and the engine each learn of the policy from their own watch.
   await eventually(
-    'the policy is in effect and named',
+    'the change is attributed to the policy',
     async () => (await causes()).get('metadata.labels') === 'admission: policy team-label',
   )
   const causeByField = await causes()
@@ -422,14 +422,14 @@ spec: { selector: { app: a, tier: b }, ports: [{ port: 80 }] }
   // A selector is atomic, so editing one key applies the whole map.
   const services = { group: '', version: 'v1', resource: 'services' }
   const { id } = await app.engine.handlers['writes.openDraft'](
-    { context: app.context, ref: ref(services, 'labelled') },
+    { context: app.context, ref: ref(services, 'labeled') },
     signal,
   )
   const edited = app.getDraft(id).text.replace('tier: b', 'tier: c')
   const plan = await app.plan(edited, { draft: id })
   expect(plan.steps[0]?.problem).toBeUndefined()
   expect((await app.waitForRun(await app.send(plan))).phase).toBe('done')
-  expect((await app.get(ref(services, 'labelled'))).spec).toMatchObject({ selector: { app: 'a', tier: 'c' } })
+  expect((await app.get(ref(services, 'labeled'))).spec).toMatchObject({ selector: { app: 'a', tier: 'c' } })
 })
 
 it('flags a status edit as ignored, then writes and undoes it through the status subresource', async () => {

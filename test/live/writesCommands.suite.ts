@@ -27,9 +27,9 @@ const configMap = (name: string, value: string): string =>
 
 it('diff prints changes and signals them by exit code, and apply performs a dry run or a write', async () => {
   const folder = join(home, 'manifests')
-  await mkdir(join(folder, 'deeper'), { recursive: true })
+  await mkdir(join(folder, 'nested'), { recursive: true })
   await writeFile(join(folder, 'one.yaml'), configMap('one', '1'))
-  await writeFile(join(folder, 'deeper', 'two.yml'), configMap('two', '1'))
+  await writeFile(join(folder, 'nested', 'two.yml'), configMap('two', '1'))
   const initialDiff = await gatehouse(['diff', '-f', folder])
   expect(initialDiff.code).toBe(1)
   expect(initialDiff.stdout).toMatch(
@@ -57,5 +57,5 @@ it('diff prints changes and signals them by exit code, and apply performs a dry 
     stdout: '',
     stderr: expect.stringContaining('broken.yaml:2:5: '),
   })
-  expect((await gatehouse(['diff', '-f', join(home, 'nowhere.yaml')])).code).toBe(2)
+  expect((await gatehouse(['diff', '-f', join(home, 'missing.yaml')])).code).toBe(2)
 })

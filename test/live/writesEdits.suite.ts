@@ -27,7 +27,7 @@ let app: WriteHarness
 const toYaml = (...objects: readonly object[]): string =>
   objects.map(object => printYaml(object)).join('---\n')
 const coreObject = (kind: string, name: string, fields: object = {}, metadata: object = {}) => ({
-  ...{ apiVersion: 'v1', kind, metadata: { name, ...metadata } },
+  apiVersion: 'v1', kind, metadata: { name, ...metadata },
   ...fields,
 })
 const ref = (name: string, resource = 'configmaps'): ObjectRef => ({
@@ -74,7 +74,7 @@ async function runRandomEdit(
   const draft = await openDraft(target)
   // Half of the edits only add or change fields. The others replace the whole content.
   const other = toYaml(generate(random, target.name))
-  const added = random.isOneIn(2) ? (await app.plan(other, asManager('nobody'))).steps[0]?.result : null
+  const added = random.isOneIn(2) ? (await app.plan(other, asManager('preview'))).steps[0]?.result : null
   const text = added ? toYaml(withoutServerFields(added)) : other
   const expected = await dryRunPut(text)
   const plan = await app.plan(text, { draft, method: apply(true) })
@@ -96,7 +96,7 @@ it('stores an edited object as written and as previewed, regardless of field own
 }, async () => {
   const edits: Awaited<ReturnType<typeof runRandomEdit>>[] = []
   for (let from = 0; from < count; from += kinds.length)
-    edits.push(...(await Promise.all(kinds.map((_, at) => runRandomEdit(from + at)))))
+    edits.push(...(await Promise.all(kinds.map((_, offset) => runRandomEdit(from + offset)))))
   const succeeded = edits.filter(({ errors }) => errors.length === 0)
   reportFigure('writes.edits', `${succeeded.length}/${edits.length}`, `edits from seed ${seed}`, 'all')
   expect(edits.flatMap(({ errors }) => errors).slice(0, 3)).toEqual([])
@@ -110,12 +110,12 @@ it('a conflict resolution applies to one field of one object, even if the key co
   const path = ['data', 'app.example.com']
   const both = (value: string) =>
     toYaml(
-      ...['left', 'taken'].map(name => coreObject('ConfigMap', name, { data: { 'app.example.com': value } })),
+      ...['omitted', 'forced'].map(name => coreObject('ConfigMap', name, { data: { 'app.example.com': value } })),
     )
   await app.write(both('theirs'), asManager('other'))
-  await app.write(both('mine'), { method: apply(true), leave: [{ ref: ref('left'), path }] })
-  expect((await app.get(ref('left'))).data).toEqual({ 'app.example.com': 'theirs' })
-  expect((await app.get(ref('taken'))).data).toEqual({ 'app.example.com': 'mine' })
+  await app.write(both('mine'), { method: apply(true), leave: [{ ref: ref('omitted'), path }] })
+  expect((await app.get(ref('omitted'))).data).toEqual({ 'app.example.com': 'theirs' })
+  expect((await app.get(ref('forced'))).data).toEqual({ 'app.example.com': 'mine' })
 })
 
 it('omits, releases and removes different fields in one edit', async () => {
@@ -153,8 +153,8 @@ it('does not recreate an object that was deleted after the review', async () => 
 
 it('keeps merging other fields and blocks sending while a conflict is unresolved', async () => {
   const { handlers } = app.engine
-  const busy = (both: string, tick: string) =>
-    toYaml(coreObject('ConfigMap', 'busy', { data: { both, tick } }, { namespace: 'default' }))
+  const busy = (contested: string, tick: string) =>
+    toYaml(coreObject('ConfigMap', 'busy', { data: { contested, tick } }, { namespace: 'default' }))
   await app.write(busy('base', 't0'), asManager('other'))
   const id = await openDraft(ref('busy'))
   let text = busy('mine', 't0')
@@ -162,8 +162,8 @@ it('keeps merging other fields and blocks sending while a conflict is unresolved
     await app.write(busy('theirs', tick), asManager('other'))
     const { edits, conflicts, resourceVersion } = await handlers['writes.rebase']({ id, text }, signal)
     text = applyEdits(text, edits)
-    expect([text, conflicts.map(({ field }) => field)]).toEqual([busy('mine', tick), ['data.both']])
-    await handlers['writes.rebased']({ id, text, resourceVersion, undecided: [['data', 'both']] }, signal)
+    expect([text, conflicts.map(({ field }) => field)]).toEqual([busy('mine', tick), ['data.contested']])
+    await handlers['writes.rebased']({ id, text, resourceVersion, undecided: [['data', 'contested']] }, signal)
   }
   expect((await app.plan(text, { draft: id, method: apply(true) })).canSend).toBe(false)
 })
@@ -195,10 +195,10 @@ it('skips invalid documents without blocking others, and keeps text typed after 
     { apiVersion: 'v1', kind: 'ConfigMap' },
   ]
   const { handlers } = app.engine
-  const run = await app.write(toYaml(...invalid, coreObject('ConfigMap', 'sound')))
+  const run = await app.write(toYaml(...invalid, coreObject('ConfigMap', 'valid')))
   expect(phasesOf(run)).toEqual(['failed', 'failed', 'failed', 'done'])
   expect((await sendAndWait(await planRetry(run))).steps).toEqual(run.steps.slice(0, 3))
-  const text = toYaml(coreObject('ConfigMap', 'typed-on'))
+  const text = toYaml(coreObject('ConfigMap', 'edited-later'))
   const id = await openDraft(null, text)
   const runId = await app.send(await app.plan(text, { draft: id }))
   await handlers['writes.saveDraft']({ id, text: `${text}# more` }, signal)
@@ -227,7 +227,7 @@ it('rejects a retry after the draft has changed', async () => {
   const id = await openDraft(null, text)
   const run = await sendAndWait(await app.plan(text, { draft: id }))
   await app.engine.handlers['writes.saveDraft'](
-    { id, text: toYaml(coreObject('ConfigMap', 'right')) },
+    { id, text: toYaml(coreObject('ConfigMap', 'valid-name')) },
     signal,
   )
   await expect(planRetry(run)).rejects.toMatchObject({ body: { reason: 'DraftChanged' } })
@@ -248,7 +248,7 @@ const hook = (name: string, path: string, labels: object) => ({
   metadata: { name },
   webhooks: [
     {
-      ...{ name: `${name}.example.com`, sideEffects: 'None', admissionReviewVersions: ['v1'] },
+      name: `${name}.example.com`, sideEffects: 'None', admissionReviewVersions: ['v1'],
       clientConfig: cluster.webhook.clientConfig(path),
       objectSelector: { matchLabels: labels },
       rules: [{ apiGroups: [''], apiVersions: ['v1'], resources: ['*'], operations: ['CREATE', 'UPDATE'] }],
@@ -274,7 +274,7 @@ it("attributes a webhook's changes to the webhook instead of defaulting", async 
   )
   // The API server and the engine each learn of the webhook from their own watch.
   await eventually(
-    'the webhook is called and named',
+    'the change is attributed to the webhook',
     async () => causesByField(await app.plan(text))['metadata.labels.stamp'] === 'webhook stamp.example.com',
   )
   expect(causesByField(await app.plan(text))).toMatchObject({
@@ -293,7 +293,7 @@ it('applies webhooks last and ServiceAccounts before Pods, and undoes in reverse
   const run = await app.write(
     toYaml(
       hook('closed', '/closed', labels),
-      coreObject('Pod', 'runs', { spec }, { labels }),
+      coreObject('Pod', 'worker', { spec }, { labels }),
       coreObject('ConfigMap', 'inside', {}, { labels, namespace: 'staged' }),
       coreObject('ServiceAccount', 'runner'),
       coreObject('Namespace', 'staged'),
@@ -316,19 +316,19 @@ it('applies webhooks last and ServiceAccounts before Pods, and undoes in reverse
 })
 
 it('undo skips a recreated object and supports generated names', async () => {
-  const version = (a: string) => toYaml(coreObject('ConfigMap', 'reborn', { data: { a } }))
+  const version = (a: string) => toYaml(coreObject('ConfigMap', 'recreated', { data: { a } }))
   await app.write(version('1'))
   const run = await app.write(version('2'))
-  await cluster.kubectl(['delete', 'configmap', 'reborn'])
+  await cluster.kubectl(['delete', 'configmap', 'recreated'])
   await app.write(version('2'))
   expect((await planUndo(run)).steps[0]?.problem?.message).toMatch(/deleted and recreated/)
   const job = `apiVersion: batch/v1
 kind: Job
-metadata: { generateName: made- }
+metadata: { generateName: job- }
 spec: { suspend: true, template: { spec: { restartPolicy: Never, containers: [{ name: c, image: c }] } } }`
   const deleted = await sendAndWait(await planUndo(await app.write(job, { method: { type: 'create' } })))
   expect(deleted.steps).toMatchObject([
-    { phase: 'done', title: expect.stringMatching(/^delete Job default\/made-/) },
+    { phase: 'done', title: expect.stringMatching(/^delete Job default\/job-/) },
   ])
   expect(phasesOf(await sendAndWait(await planUndo(deleted)))).toEqual(['done'])
 })
@@ -346,7 +346,7 @@ it('undo removes the added label and keeps one that another manager added', asyn
 
 it('does not overwrite an atomic field that gained a key after the review', async () => {
   const service = (selector: object) =>
-    toYaml(coreObject('Service', 'whole', { spec: { selector, ports: [{ port: 80 }] } }))
+    toYaml(coreObject('Service', 'atomic', { spec: { selector, ports: [{ port: 80 }] } }))
   await app.write(service({ a: '1' }), asManager('other'))
   const plan = await app.plan(service({ a: '2' }), { method: apply(true) })
   await app.write(service({ a: '1', b: 'new' }), asManager('other'))
@@ -354,14 +354,14 @@ it('does not overwrite an atomic field that gained a key after the review', asyn
 })
 
 it("reports a Pod's own errors even if its ServiceAccount does not exist yet", async () => {
-  const pod = coreObject('Pod', 'misspelt', { spec: { serviceAccountName: 'later', contianers: [] } })
+  const pod = coreObject('Pod', 'misspelled', { spec: { serviceAccountName: 'later', contianers: [] } })
   const { steps } = await app.plan(toYaml(pod, coreObject('ServiceAccount', 'later')))
   expect(steps[1]?.problem?.message).toContain('contianers')
 })
 
 it('saves a draft to disk unless it contains a Secret', async () => {
-  await app.write(toYaml(coreObject('ConfigMap', 'refers', { data: { kind: 'Secret' } })))
-  const id = await openDraft(ref('refers'))
+  await app.write(toYaml(coreObject('ConfigMap', 'mentions-secret', { data: { kind: 'Secret' } })))
+  const id = await openDraft(ref('mentions-secret'))
   const { text } = app.getDraft(id)
   const secret = coreObject('Secret', 's', { data: { a: 'aHVudGVyMg==' } })
   for (const draftText of [JSON.stringify(secret), `${text}---\n${toYaml(secret)}`, text]) {

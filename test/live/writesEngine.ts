@@ -35,13 +35,13 @@ export async function startWriteHarness(kubeconfig: string, existingHome?: strin
   if (entry === undefined) throw new Error('the kubeconfig of the test cluster has no context')
   const context = entry.id
   const api = await engine.contexts.open(context)
-  await eventually('discovery is read', () => api.discovery.get().readAt > 0)
+  await eventually('discovery completes', () => api.discovery.get().readAt > 0)
   const { handlers } = engine
   const plan: WriteHarness['plan'] = (text, overrides = {}) =>
     handlers['writes.plan'](
       {
-        ...{ context, text, draft: null, method: apply(), namespace: 'default' },
-        ...{ fieldValidation: 'Strict', leave: [], ...overrides },
+        context, text, draft: null, method: apply(), namespace: 'default',
+        fieldValidation: 'Strict', leave: [], ...overrides,
       },
       signal,
     )
@@ -57,11 +57,11 @@ export async function startWriteHarness(kubeconfig: string, existingHome?: strin
     return run
   }
   const waitForRun = async (id: string): Promise<Run> => {
-    await eventually(`the run ends`, () => getRun(id).phase !== 'running')
+    await eventually('the run ends', () => getRun(id).phase !== 'running')
     return getRun(id)
   }
   return {
-    ...{ engine, context, home, plan, send, getRun, waitForRun },
+    engine, context, home, plan, send, getRun, waitForRun,
     write: async (text, overrides) => waitForRun(await send(await plan(text, overrides))),
     getDraft: id => {
       const stream = handlers['writes.draft']({ id }, () => undefined)

@@ -15,6 +15,8 @@ import { eventually } from './operationsEngine.ts'
 import { sharedCluster } from './sharedCluster.ts'
 import { startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
+/** The number of characters that the child process types before it sends the draft. */
+const keystrokeCount = 40
 let cluster: Cluster
 
 beforeAll(() => {
@@ -41,7 +43,7 @@ interface KillPoint {
 
 function createKillPoints(count: number, random: () => number): readonly KillPoint[] {
   return Array.from({ length: count }, (_, index) => {
-    const key = 1 + Math.floor(random() * 40)
+    const key = 1 + Math.floor(random() * keystrokeCount)
     const markers = ['planned', 'sent', `typed ${key}`, `saved ${key}`, 'in flight', `typed ${key}`]
     const after = markers[index % markers.length] ?? 'sent'
     return { after, delayMs: Math.floor(random() * 12), isInFlight: after === 'in flight' }
@@ -93,9 +95,9 @@ async function checkRecovery(proxy: LossyProxy, killPoint: KillPoint, index: num
     if (lines.length === 0) return 'the process printed nothing'
     const app = await startWriteHarness(proxy.kubeconfig, home)
     try {
-      const [draft] = await waitForDrafts(app, lines.includes('over'))
+      const [draft] = await waitForDrafts(app, lines.includes('finished'))
       const { data } = await app.get({
-        ...{ resource: { group: '', version: 'v1', resource: 'configmaps' }, namespace: 'default', name },
+        resource: { group: '', version: 'v1', resource: 'configmaps' }, namespace: 'default', name,
       })
       const stored = isMapping(data) ? String(data.typed) : ''
       const history = await app.engine.handlers['writes.history'](
@@ -103,13 +105,13 @@ async function checkRecovery(proxy: LossyProxy, killPoint: KillPoint, index: num
         new AbortController().signal,
       )
       if (stored !== '0' && history.total !== 1) return 'the write is missing from the history'
-      if (draft === undefined) return stored.length === 40 ? '' : 'the draft is gone and was not written'
+      if (draft === undefined) return stored.length === keystrokeCount ? '' : 'the draft is gone and was not written'
       const recovered = /typed: "?(x*|0)"?/.exec(app.getDraft(draft.id).text)?.[1] ?? ''
       const length = recovered === '0' ? 0 : recovered.length
-      if (length < saved || length > typed) return `${length} characters are kept of ${saved} that were saved`
+      if (length < saved || length > typed) return `recovered ${length} of ${saved} saved characters`
       if (draft.state === 'open') return stored === '0' ? '' : 'the draft is still open after the write'
       await eventually('the outcome is reported', () => (listDrafts(app)[0]?.outcome ?? '') !== '')
-      const isWritten = stored.length === 40
+      const isWritten = stored.length === keystrokeCount
       const outcome = listDrafts(app)[0]?.outcome ?? ''
       return /was not applied/.test(outcome) === isWritten ? `reported “${outcome}”, stored ${stored}` : ''
     } finally {

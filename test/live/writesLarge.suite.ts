@@ -32,11 +32,7 @@ it('applies many documents with progress, and resumes after a cancellation', asy
   const plan = await app.plan(text)
   expect(plan.steps).toHaveLength(count)
   const id = await app.send(plan)
-  const seen = new Set<number>()
-  await eventually('some documents are applied', () => {
-    seen.add(app.getRun(id).counts.done)
-    return app.getRun(id).counts.done >= count / 10
-  })
+  await eventually('some documents are applied', () => app.getRun(id).counts.done >= count / 10)
   await app.engine.handlers['writes.cancelRun']({ id }, signal)
   const canceled = app.getRun(id)
   expect(canceled).toMatchObject({ phase: 'cancelled', canResume: true })
@@ -48,7 +44,7 @@ it('applies many documents with progress, and resumes after a cancellation', asy
     .get(app.context)
     .list({ group: '', version: 'v1', resource: 'configmaps' })
   const applied = list.items.filter(({ metadata }) => metadata.name.startsWith('many-')).length
-  reportFigure('writes.documents', `${applied}/${count}`, 'documents applied, cancelled and resumed', 'all')
+  reportFigure('writes.documents', `${applied}/${count}`, 'documents applied, canceled and resumed', 'all')
   expect(applied).toBe(count)
   expect(run).toMatchObject({ phase: 'done', counts: { done: count } })
 })
@@ -61,7 +57,7 @@ const topFields = isSoak ? 24 : 3
 /** A CRD whose schema has many fields with long descriptions. */
 function buildLargeCrd(): string {
   const sentence =
-    'What this field means is told at length, as generators of schemas take it from the source. '
+    'A long description of this field, like those that schema generators copy from Go comments. '
   const fields = (depth: number): object =>
     Object.fromEntries(
       Array.from({ length: depth === 0 ? topFields : 6 }, (_, index) => [
@@ -81,7 +77,7 @@ function buildLargeCrd(): string {
       names: { plural: 'larges', singular: 'large', kind: 'Large', listKind: 'LargeList' },
       versions: [
         {
-          ...{ name: 'v1', served: true, storage: true },
+          name: 'v1', served: true, storage: true,
           schema: {
             openAPIV3Schema: {
               type: 'object',
@@ -114,7 +110,7 @@ it('opens, edits and compares a large CRD', async () => {
   )
   const original = app.getDraft(id).text
   reportFigure('writes.large.size', Math.round(bytes / 1000), 'kB', isSoak ? '>= 1300' : 'report')
-  const edited = original.replace('What this field means', 'What this one field means')
+  const edited = original.replace('A long description', 'An edited description')
   expect(edited).not.toBe(original)
   delay.enable()
   await timed('save', () => handlers['writes.saveDraft']({ id, text: edited }, signal), 1000)
@@ -127,5 +123,5 @@ it('opens, edits and compares a large CRD', async () => {
   const run = await app.waitForRun(await app.send(plan))
   expect(run.phase).toBe('done')
   const { spec } = await app.get(ref)
-  expect(isMapping(spec) && JSON.stringify(spec)).toContain('What this one field means')
+  expect(isMapping(spec) && JSON.stringify(spec)).toContain('An edited description')
 })

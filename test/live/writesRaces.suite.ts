@@ -101,14 +101,14 @@ it('saves an edit to a constantly changing object without losing data', async ()
 it('applies even if the object changes more often than the request latency', async () => {
   await using proxy = await startProxy(cluster)
   const slowClient = await startWriteHarness(proxy.kubeconfig)
-  await other.write(configMap('far', '  mine: "0"\n'))
-  const plan = await slowClient.plan(configMap('far', '  mine: "1"\n'))
+  await other.write(configMap('high-latency', '  mine: "0"\n'))
+  const plan = await slowClient.plan(configMap('high-latency', '  mine: "1"\n'))
   await proxy.addFault({ action: 'delay', delayMs: 500, match: { method: 'PATCH' } })
-  const concurrentWriter = startWriter('far')
+  const concurrentWriter = startWriter('high-latency')
   const run = await slowClient.waitForRun(await slowClient.send(plan)).finally(concurrentWriter.stop)
   await slowClient.stop()
   expect(run.phase).toBe('done')
-  expect((await other.get(ref('far'))).data).toEqual({
+  expect((await other.get(ref('high-latency'))).data).toEqual({
     mine: '1',
     theirs: `${await concurrentWriter.stop()}`,
   })
@@ -134,7 +134,7 @@ it('determines the outcome after a lost response and never writes twice', async 
   const check = (label: string, phase: string | undefined, note: string, isCorrect: boolean): void => {
     total++
     if (isCorrect) correct++
-    else console.log(`${label} is told as ${phase}: ${note}`)
+    else console.log(`${label} was reported as ${phase}: ${note}`)
   }
   const send = async (text: string, overrides: object = {}) => {
     const run = await client.waitForRun(await client.send(await client.plan(text, overrides)))
@@ -144,8 +144,8 @@ it('determines the outcome after a lost response and never writes twice', async 
   try {
     const methods = [apply(), { type: 'replace' }] as const
     for (const [index, method] of methods.entries()) {
-      for (const fault of ['dropResponse', 'drop'] as const) {
-        const name = `cut-${fault.toLowerCase()}-${index}`
+      for (const fault of ['dropResponse', 'dropRequest'] as const) {
+        const name = `lossy-${fault.toLowerCase()}-${index}`
         await other.write(configMap(name, '  a: "1"\n'))
         if (fault === 'dropResponse') lossyProxy.dropNextResponse(name)
         else lossyProxy.dropNextRequest(name)
@@ -158,7 +158,7 @@ it('determines the outcome after a lost response and never writes twice', async 
       }
     }
     lossyProxy.dropNextResponse('/configmaps?')
-    const created = await send(configMap('cut-made', '  a: "1"\n'), { method: { type: 'create' } })
+    const created = await send(configMap('lossy-created', '  a: "1"\n'), { method: { type: 'create' } })
     check(
       'creation',
       created.phase,
@@ -167,17 +167,17 @@ it('determines the outcome after a lost response and never writes twice', async 
     )
     // The generated name is lost with the response, so the outcome is unknown.
     lossyProxy.dropNextResponse('/configmaps?')
-    const generateNameYaml = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { generateName: made- }\n'
+    const generateNameYaml = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { generateName: generated- }\n'
     const generated = await send(generateNameYaml, { method: { type: 'create' } })
     check('generated name', generated.phase, generated.note, generated.phase === 'unknown')
     const checkUndo = async (): Promise<void> => {
       const { handlers } = client.engine
       const { entries } = await handlers['writes.history'](
-        { search: 'cut-gone', context: '', from: 0, count: 1 },
+        { search: 'lossy-deleted', context: '', from: 0, count: 1 },
         signal,
       )
       const plan = await handlers['writes.undo']({ entries: [entries[0]?.id ?? ''] }, signal)
-      lossyProxy.dropNextResponse('cut-gone')
+      lossyProxy.dropNextResponse('lossy-deleted')
       const run = await client.waitForRun(await client.send(plan))
       const [step] = run.steps
       check(
@@ -187,12 +187,12 @@ it('determines the outcome after a lost response and never writes twice', async 
         step?.phase === 'done' && /was deleted/.test(step.note ?? ''),
       )
     }
-    await send(configMap('cut-gone', '  a: "1"\n'))
+    await send(configMap('lossy-deleted', '  a: "1"\n'))
     await checkUndo()
     const duplicates = lossyProxy.writes.filter(
-      (write, index) => /cut-/.test(write) && lossyProxy.writes.indexOf(write) !== index,
+      (write, index) => /lossy-/.test(write) && lossyProxy.writes.indexOf(write) !== index,
     )
-    expect(duplicates.filter(write => !write.includes('cut-gone'))).toEqual([])
+    expect(duplicates.filter(write => !write.includes('lossy-deleted'))).toEqual([])
   } finally {
     await client.stop()
     lossyProxy.stop()

@@ -28,7 +28,7 @@ if (!(requestCount > 0) || !Number.isSafeInteger(firstSeed)) {
 const cellsPerBatch = 50
 const requestsPerCell = 12
 
-console.log(`fuzz of ${requestCount} requests, first seed ${firstSeed}`)
+console.log(`Fuzzing ${requestCount} requests, first seed ${firstSeed}`)
 const cluster = await startCluster()
 const server = new ApiServer(cluster)
 let total = 0

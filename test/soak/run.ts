@@ -22,7 +22,7 @@ if (!(minutes > 0) || !Number.isSafeInteger(seed)) {
   process.exit(2)
 }
 
-console.log(`soak of ${minutes} minutes, seed ${seed}`)
+console.log(`Soak test: ${minutes} minutes, seed ${seed}`)
 const browser = await launchBrowser()
 const result = await runSoak({ minutes, seed, page: await openPage(browser) })
 await browser.close()
@@ -35,19 +35,19 @@ report(
 )
 for (const [kind, differences] of result.differences) {
   for (const difference of differences.slice(0, 5)) console.log(`${kind}: ${difference}`)
-  report(`soak.${kind}.unlike-kubectl`, differences.length, 'rows', '0')
+  report(`soak.${kind}.mismatches`, differences.length, 'rows', '0')
 }
-for (const leak of result.leaks) console.log(`left: ${leak}`)
+for (const leak of result.leaks) console.log(`Leaked: ${leak}`)
 report('soak.leftovers', result.leaks.length, 'kinds of objects', '0')
 report('soak.main.live', result.live, 'MiB')
 console.log(
-  `living in main over the time: ${result.trend.map(mebibytes => mebibytes.toFixed(1)).join(', ')} MiB`,
+  `Main process live memory over time: ${result.trend.map(mebibytes => mebibytes.toFixed(1)).join(', ')} MiB`,
 )
 // Short runs only report memory growth, because the object count is still increasing.
 const bound = minutes >= 30 ? '4' : 'report'
-report('soak.main.slope', result.slope, 'MiB an hour', bound)
-if (result.pageSlope !== undefined) report('soak.page.slope', result.pageSlope, 'MiB an hour', bound)
+report('soak.main.slope', result.slope, 'MiB per hour', bound)
+if (result.pageSlope !== undefined) report('soak.page.slope', result.pageSlope, 'MiB per hour', bound)
 if (minutes >= 30) await benchChurn(60)
 const failed = getFigures().filter(({ value, must }) => must !== 'report' && value > Number(must))
-for (const { id, value, unit, must } of failed) console.log(`misses: ${id} is ${value} ${unit}, must ${must}`)
+for (const { id, value, unit, must } of failed) console.log(`Over budget: ${id} is ${value} ${unit}, limit ${must}`)
 process.exit(failed.some(({ id }) => id.startsWith('soak.')) ? 1 : 0)

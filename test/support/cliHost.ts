@@ -14,6 +14,8 @@ export interface HostRequest {
 }
 
 const streams = [process.stdout, process.stderr]
+/** Node exits with this code if the event loop empties during a top-level await. */
+const unsettledAwaitExitCode = 13
 let runs = 0
 
 /** Returns a function that removes the listeners added since this call. */
@@ -54,8 +56,8 @@ async function run({ cli, args, env, cwd, input, endMarker }: HostRequest): Prom
     Reflect.deleteProperty(stream, 'write')
     stream.write(`${endMarker}${process.exitCode}\n`)
   }
-  process.exitCode = 13
+  process.exitCode = unsettledAwaitExitCode
 }
 
-process.exitCode = 13
+process.exitCode = unsettledAwaitExitCode
 process.on('message', run)

@@ -24,29 +24,10 @@ export function setUpEngine(): void {
 
 const admission = 'admissionregistration.k8s.io/v1'
 export const apiVersions: Record<string, string> = {
-  ...{
-    Deployment: 'apps/v1',
-    ReplicaSet: 'apps/v1',
-    StatefulSet: 'apps/v1',
-    Job: 'batch/v1',
-    CronJob: 'batch/v1',
-  },
-  ...{
-    NetworkPolicy: 'networking.k8s.io/v1',
-    Ingress: 'networking.k8s.io/v1',
-    StorageClass: 'storage.k8s.io/v1',
-    EndpointSlice: 'discovery.k8s.io/v1',
-  },
-  ...{
-    Shop: 'example.com/v1',
-    Application: 'argoproj.io/v1alpha1',
-    HorizontalPodAutoscaler: 'autoscaling/v2',
-  },
-  ...{
-    ValidatingWebhookConfiguration: admission,
-    ValidatingAdmissionPolicy: admission,
-    ValidatingAdmissionPolicyBinding: admission,
-  },
+  Deployment: 'apps/v1', ReplicaSet: 'apps/v1', StatefulSet: 'apps/v1', Job: 'batch/v1', CronJob: 'batch/v1',
+  NetworkPolicy: 'networking.k8s.io/v1', Ingress: 'networking.k8s.io/v1', StorageClass: 'storage.k8s.io/v1', EndpointSlice: 'discovery.k8s.io/v1',
+  Shop: 'example.com/v1', Application: 'argoproj.io/v1alpha1', HorizontalPodAutoscaler: 'autoscaling/v2',
+  ValidatingWebhookConfiguration: admission, ValidatingAdmissionPolicy: admission, ValidatingAdmissionPolicyBinding: admission,
 }
 export const clusterScoped = /^(PersistentVolume|StorageClass|Node|Validating.*)$/
 export const hoursAgo = (hours: number) => new Date(Date.UTC(2026, 0, 2) - hours * 3_600_000).toISOString()
@@ -67,7 +48,7 @@ export function object(id: string, { owner, labels, annotations, metadata, ...fi
     apiVersion: apiVersions[kind] ?? 'v1',
     kind,
     metadata: {
-      ...{ name, uid: id, labels, annotations, creationTimestamp: hoursAgo(5) },
+      name, uid: id, labels, annotations, creationTimestamp: hoursAgo(5),
       namespace: clusterScoped.test(kind) ? undefined : 'shop',
       ownerReferences: owner && [reference],
       ...metadata,

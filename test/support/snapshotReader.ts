@@ -22,7 +22,7 @@ export interface TestReadResult extends ReadSnapshotResult {
 export function setUpTempFolder() {
   const current = { path: '' }
   beforeEach(async () => {
-    current.path = await mkdtemp(path.join(tmpdir(), 'gatehouse-dump-'))
+    current.path = await mkdtemp(path.join(tmpdir(), 'gatehouse-snapshot-'))
   })
   afterEach(() => rm(current.path, { recursive: true, force: true }))
   return {
@@ -50,7 +50,7 @@ export function setUpTempFolder() {
         ),
         object: name => {
           const found = stored.find(({ object }) => object.metadata.name === name)
-          if (found === undefined) throw new Error(`there is no ${name}`)
+          if (found === undefined) throw new Error(`No object named ${name}`)
           return found.object
         },
       }

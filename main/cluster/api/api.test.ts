@@ -96,7 +96,7 @@ const things = aggregated([
       { version: 'v2', resources: [resource('things', 'Thing')], freshness: 'Current' },
       {
         version: 'v1',
-        resources: [resource('things', 'Thing'), resource('olds', 'Old')],
+        resources: [resource('things', 'Thing'), resource('gadgets', 'Gadget')],
         freshness: 'Current',
       },
     ],
@@ -124,7 +124,7 @@ test('parses resources, subresources, preferred versions and failures from aggre
     ['', 'v1', 'nodes', true],
     ['acme.com', 'v2', 'things', true],
     ['acme.com', 'v1', 'things', false],
-    ['acme.com', 'v1', 'olds', true],
+    ['acme.com', 'v1', 'gadgets', true],
   ])
   expect(resources[0]).toMatchObject({
     shortNames: ['po'],
@@ -135,7 +135,7 @@ test('parses resources, subresources, preferred versions and failures from aggre
   expect(resources[1]?.namespaced).toBe(false)
   expect(failures).toMatchObject([{ groupVersion: 'metrics.k8s.io/v1beta1' }])
   expect(api.findKind('acme.com', 'Thing')?.version).toBe('v2')
-  expect(api.findKind('acme.com', 'Old')?.version).toBe('v1')
+  expect(api.findKind('acme.com', 'Gadget')?.version).toBe('v1')
   expect(api.find({ group: '', version: 'v1', resource: 'pods' })?.kind).toBe('Pod')
   expect(api.find({ group: '', version: 'v9', resource: 'pods' })).toBeNull()
 })
@@ -168,7 +168,7 @@ test('falls back to legacy discovery and reports failed groups', async () => {
     '/apis/acme.com/v2': {
       resources: [
         { name: 'things', kind: 'Thing', verbs: ['list'] },
-        { name: 'news', kind: 'New', verbs: ['list'] },
+        { name: 'widgets', kind: 'Widget', verbs: ['list'] },
       ],
     },
     '/apis/metrics.k8s.io/v1beta1': 503,
@@ -177,7 +177,7 @@ test('falls back to legacy discovery and reports failed groups', async () => {
   expect(resources.map(info => [info.version, info.resource, info.preferred])).toEqual([
     ['v1', 'pods', true],
     ['v2', 'things', false],
-    ['v2', 'news', true],
+    ['v2', 'widgets', true],
     ['v1', 'things', true],
   ])
   expect(resources[0]?.subresources).toMatchObject([{ name: 'log' }])
@@ -219,7 +219,7 @@ test('uses ETags and notifies subscribers only when discovery changes', async ()
   serve({ '/api': core, '/apis': things }, '"two"')
   await api.refreshDiscovery()
   expect(notifications).toBe(1)
-  expect(api.findKind('acme.com', 'Old')).not.toBeNull()
+  expect(api.findKind('acme.com', 'Gadget')).not.toBeNull()
 })
 
 test.each([
@@ -306,7 +306,7 @@ test('sends no request for an invalid object name', async () => {
 
 test('lists with selectors, paging and item kinds, and rejects malformed objects', async () => {
   server.handler = ({ url }, response) => {
-    if (url.startsWith('/api/v1/namespaces/a/pods/odd')) return json(response, 200, [])
+    if (url.startsWith('/api/v1/namespaces/a/pods/malformed')) return json(response, 200, [])
     if (!url.startsWith('/api/v1/namespaces/a/pods')) return false
     return json(response, 200, {
       kind: 'PodList',
@@ -323,7 +323,7 @@ test('lists with selectors, paging and item kinds, and rejects malformed objects
     remaining: 3,
   })
   expect(server.requests.at(-1)?.url).toContain('labelSelector=a%3Db&limit=1')
-  await expect(api.get({ resource: gvr, namespace: 'a', name: 'odd' })).rejects.toMatchObject({
+  await expect(api.get({ resource: gvr, namespace: 'a', name: 'malformed' })).rejects.toMatchObject({
     body: { kind: 'serverFault' },
   })
   await expect(api.get({ resource: gvr, namespace: 'b', name: 'x' })).rejects.toMatchObject({
@@ -378,7 +378,7 @@ test('returns a schema with its references and caches the document', async () =>
 
 test('finds the namespaces in which a verb is allowed', async () => {
   server.handler = ({ url, body }, response) => {
-    if (url.startsWith('/api/v1/namespaces')) return json(response, 403, { kind: 'Status', message: 'no' })
+    if (url.startsWith('/api/v1/namespaces')) return json(response, 403, { kind: 'Status', message: 'forbidden' })
     if (!url.endsWith('/selfsubjectaccessreviews')) return false
     const { namespace } = JSON.parse(body).spec.resourceAttributes
     return json(response, 201, { status: { allowed: namespace === 'shop' } })

@@ -184,7 +184,7 @@ test('keeps a removed context connected and detects a rename', async () => {
   await expect.poll(() => getEntryChange('c0')).toBeUndefined()
   writeFileSync(
     tempPath('config'),
-    config('one').replace('cluster: c0, user: c0', 'cluster: nowhere, user: c0'),
+    config('one').replace('cluster: c0, user: c0', 'cluster: unknown, user: c0'),
   )
   await expect.poll(() => getEntryChange('c0')).toMatchObject({ type: 'broken' })
   contexts.close(contextId)
@@ -235,7 +235,7 @@ test('reports an unexpected error for one context and still updates the others',
   contexts = new Contexts({
     ...deps,
     resolveTarget: context => {
-      if (isBroken && context === broken) throw new TypeError('ours')
+      if (isBroken && context === broken) throw new TypeError('unexpected failure')
       return deps.resolveTarget(context)
     },
     onBug: error => bugs.push(error),
@@ -245,7 +245,7 @@ test('reports an unexpected error for one context and still updates the others',
   isBroken = true
   writeFileSync(tempPath('config'), config('two'))
   await expect.poll(() => servers[0]?.requests.at(-1)?.headers.authorization).toBe('Bearer two')
-  expect(bugs).toEqual([new TypeError('ours')])
+  expect(bugs).toEqual([new TypeError('unexpected failure')])
 })
 
 test('reports connection errors per context and rejects unknown contexts', async () => {
@@ -255,10 +255,10 @@ test('reports connection errors per context and rejects unknown contexts', async
   await expect.poll(() => getPhase('c2')).toBe('unreachable')
   await handlers['contexts.open']({ context: id('c1') }, signal)
   await expect.poll(() => getPhase('c1')).toBe('loginNeeded')
-  await expect(handlers['contexts.open']({ context: 'nobody' }, signal)).rejects.toMatchObject({
+  await expect(handlers['contexts.open']({ context: 'unknown' }, signal)).rejects.toMatchObject({
     body: { kind: 'gone' },
   })
-  writeFileSync(tempPath('missing'), 'here')
+  writeFileSync(tempPath('missing'), 'token')
   await handlers['contexts.retry']({ context: id('c2') }, signal)
   await expect.poll(() => getPhase('c2')).toBe('ready')
 })

@@ -5,8 +5,8 @@ import { AppError, type AppErrorKind } from '#shared/errors/index.ts'
 import type { AuthorizationQuery, Subject } from '#shared/rbac/request.ts'
 import { Reviews, reviewTtlMs } from './reviews.ts'
 
-const self: Subject = { username: 'me', groups: ['g'] }
-const other: Subject = { username: 'you', groups: [] }
+const self: Subject = { username: 'alice', groups: ['g'] }
+const other: Subject = { username: 'bob', groups: [] }
 const attributes = {
   group: '',
   subresource: '',
@@ -37,7 +37,7 @@ function harness() {
   const state: { allowed: boolean; failure: AppErrorKind | null } = { allowed: true, failure: null }
   const request = async (review: ApiRequest) => {
     sent.push(review)
-    if (state.failure !== null) throw new AppError({ kind: state.failure, message: 'no' })
+    if (state.failure !== null) throw new AppError({ kind: state.failure, message: 'review failed' })
     return { json: async () => ({ status: { allowed: state.allowed } }) }
   }
   const onChange = vi.fn()
@@ -159,6 +159,6 @@ it('repeats a review for a new version, and evicts reviews that are no longer re
   expect([sent.length, reviews.results().length]).toEqual([2, 1])
   state.failure = 'denied'
   await read('3')
-  expect(await read('4')).toEqual({ state: 'failed', reason: 'no' })
+  expect(await read('4')).toEqual({ state: 'failed', reason: 'review failed' })
   expect(sent).toHaveLength(3)
 })

@@ -131,7 +131,7 @@ it('supports v4, except for closing stdin', async () => {
 
 it('reports an unknown outcome if the connection closes without a status', async () => {
   serve((send, socket) => {
-    send(1, 'some')
+    send(1, 'partial output')
     socket.terminate()
   })
   const lost = await exec(session, request)

@@ -50,7 +50,7 @@ it.each([
   ],
   ['container main is not valid for pod p', 'ContainerNotFound', 'Pod p has no container main.'],
   ['pod p does not have a host assigned', 'NotScheduled', 'Pod p is not scheduled to a node yet.'],
-])('%s', (message, reason, expectedMessage) => {
+])('classifies "%s" as %s', (message, reason, expectedMessage) => {
   const { body } = toProcessError({ kind: 'serverFault', message }, target)
   expect(body).toMatchObject({ reason, message: expectedMessage, causes: [message], context: 'c' })
   expect(parse(status({ status: 'Failure', message }))).toMatchObject({ reason, message: expectedMessage })
@@ -66,7 +66,7 @@ it("keeps the server's message for unrecognized errors", () => {
   })
 })
 
-it.each(['', 'no json', '[]', '"x"', 'null'])(
+it.each(['', 'not JSON', '[]', '"x"', 'null'])(
   'reports an unknown outcome for the invalid status %s',
   text => {
     expect(parse(text)).toMatchObject({ kind: 'unreachable', reason: 'OutcomeUnknown' })

@@ -88,8 +88,8 @@ it.each([
 })
 
 it('fails if the connection is lost', async () => {
-  const error = { kind: 'unreachable', message: 'lost' } as const
-  const { open } = createFakeConnection([port(0), text(0, 'half')], { code: 1006, reason: '', error })
+  const error = { kind: 'unreachable', message: 'connection lost' } as const
+  const { open } = createFakeConnection([port(0), text(0, 'partial')], { code: 1006, reason: '', error })
   await expect(read(await open())).rejects.toMatchObject({ body: error })
 })
 

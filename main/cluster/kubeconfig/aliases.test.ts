@@ -79,8 +79,8 @@ test.skipIf(process.platform === 'win32')('follows a linked file', async () => {
 })
 
 test('follows a hard link', async () => {
-  linkSync(homePath(configPath), homePath('hard'))
-  await expectSameContext(homePath('hard'))
+  linkSync(homePath(configPath), homePath('hard-link'))
+  await expectSameContext(homePath('hard-link'))
 })
 
 test('matches a differently cased path on a case-insensitive file system', async ({ skip }) => {
@@ -89,13 +89,13 @@ test('matches a differently cased path on a case-insensitive file system', async
 })
 
 test('matches a file that KUBECONFIG lists under several paths', async () => {
-  linkSync(homePath(configPath), homePath('hard'))
+  linkSync(homePath(configPath), homePath('hard-link'))
   settings.change({ protectedIds: [formatContextId(homePath(configPath), 'live#eu')] })
   const opened = await open(
     homePath('missing'),
     homePath('linked/config'),
     homePath(configPath),
-    homePath('hard'),
+    homePath('hard-link'),
   )
   expect(opened.readOnly()).toEqual(['live#eu', 'live#eu'])
 })
@@ -133,7 +133,7 @@ test('does not mark a same-named context in another file read-only', async () =>
   settings.change({
     protectedIds: [
       formatContextId(homePath(configPath), 'eu'),
-      formatContextId(homePath('gone'), 'eu'),
+      formatContextId(homePath('deleted'), 'eu'),
       'sample',
     ],
   })

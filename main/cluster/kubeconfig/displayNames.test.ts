@@ -102,7 +102,7 @@ test.each([
   [['staging-eu', eks('shop-prod'), 'admin@kind', 'k3d', 'ärger', '---'], 'ST SH KI K3 ÄR ?'],
   [['prod-eu', 'prod-us', 'stage'], 'PE PU ST'],
   [['node-7', 'node12', 'cluster-104', 'cluster-105'], 'N7 N12 C04 C05'],
-  [['dead', 'denied', 'team', 'team'], 'D1 D2 T1 T2'],
+  [['dev', 'demo', 'team', 'team'], 'D1 D2 T1 T2'],
 ])('gives %j the initials %s', (names, letters) => {
   expect(display(names).map(({ initials }) => initials)).toEqual(letters.split(' '))
 })
@@ -115,7 +115,7 @@ test('reassigns only the conflicting context when the user chooses a color', () 
   expect(new Set(after).size).toBe(4)
 })
 
-test('keeps labels and tiles distinct, short and stable in 200 seeded kubeconfigs', () => {
+test('keeps labels, initials and colors distinct, short and stable in 200 seeded kubeconfigs', () => {
   let seed = 29
   const pick = <T>(...values: T[]): T => {
     seed = (seed * 48_271) % 2_147_483_647

@@ -51,10 +51,10 @@ test('fails fast on a path that timed out, but not on other paths', async () => 
 test('reports a late completion and unblocks the path', async () => {
   const complete = await stall('/mnt/a')
   expect(recoveries).toBe(0)
-  complete('at last')
+  complete('late result')
   await expect.poll(() => recoveries).toBe(1)
   expect(disk.isBlocked('/mnt/a')).toBe(false)
-  expect(await disk.stat(path.join(folder, 'none'))).toBeNull()
+  expect(await disk.stat(path.join(folder, 'missing'))).toBeNull()
 })
 
 test('limits stalled operations so that they cannot exhaust the thread pool', async () => {
@@ -62,7 +62,7 @@ test('limits stalled operations so that they cannot exhaust the thread pool', as
   expect(disk.isBlocked(folder)).toBe(false)
   const complete = await stall('/mnt/b')
   await expect(disk.stat(folder)).rejects.toThrow(FileTimeoutError)
-  complete('at last')
+  complete('late result')
   await expect.poll(() => recoveries).toBe(1)
   expect(await disk.stat(folder)).not.toBeNull()
 })

@@ -101,7 +101,7 @@ test('requires consent to use credentials from another KUBECONFIG file', async (
     'a',
     'contexts:\n- {name: x, context: {cluster: c, user: u}}\nclusters:\n- {name: c, cluster: {server: "https://a.test"}}\n',
   )
-  const b = write('b', 'users:\n- {name: u, user: {token: of-b}}\n')
+  const b = write('b', 'users:\n- {name: u, user: {token: token-b}}\n')
   const kubeconfig = await open([a, b])
   const entry = findContext(kubeconfig, 'x')
   expect(entry.mergeNotes).toEqual([`user "u" comes from ${b}`])
@@ -110,7 +110,7 @@ test('requires consent to use credentials from another KUBECONFIG file', async (
   expect(() => kubeconfig.resolve(entry.id)).toThrow(/needs your permission/)
   settings.change({ consents: [entry.id] })
   expect(findContext(kubeconfig, 'x').needsConsent).toBe(false)
-  expect(kubeconfig.resolve(entry.id).authentication).toEqual({ type: 'token', token: 'of-b' })
+  expect(kubeconfig.resolve(entry.id).authentication).toEqual({ type: 'token', token: 'token-b' })
 })
 
 test('needs no consent if the cluster and user come from the same file', async () => {
@@ -246,7 +246,7 @@ test.each([
 })
 
 test('preserves all exec plugin fields', async () => {
-  const user = `{exec: {apiVersion: client.authentication.k8s.io/v1beta1, command: ./bin/p, args: [--on, "no", 1], env: [{name: A, value: "on"}, {name: B, value: ""}], interactiveMode: Always, installHint: get it, provideClusterInfo: true}}`
+  const user = `{exec: {apiVersion: client.authentication.k8s.io/v1beta1, command: ./bin/p, args: [--on, "no", 1], env: [{name: A, value: "on"}, {name: B, value: ""}], interactiveMode: Always, installHint: install the plugin, provideClusterInfo: true}}`
   const cluster = `{server: "https://c.test/", tls-server-name: n, proxy-url: "http://p:1", certificate-authority: ca, extensions: [{name: client.authentication.k8s.io/exec, extension: {audience: x}}]}`
   const kubeconfig = await open([write('sub/f', config({ user, cluster }))])
   expect(kubeconfig.resolve(findContext(kubeconfig, 'a').id).authentication).toMatchObject({
@@ -258,7 +258,7 @@ test('preserves all exec plugin fields', async () => {
         { name: 'B', value: '' },
       ],
       interactiveMode: 'Always',
-      installHint: 'get it',
+      installHint: 'install the plugin',
       clusterInfo: {
         server: 'https://c.test',
         'tls-server-name': 'n',
@@ -287,7 +287,7 @@ test('selects the same current context as kubectl', async () => {
 })
 
 test.each([
-  ['reports an unknown context', 'current-context: gone\n', { missingCurrent: 'gone' }],
+  ['reports an unknown context', 'current-context: unknown\n', { missingCurrent: 'unknown' }],
   ['accepts an existing context', 'current-context: x\n', {}],
   ['can be unset', '', {}],
 ])('current-context: %s', async (_name, text, expected) => {
@@ -383,7 +383,7 @@ test('stores pasted text with owner-only permissions and deletes it on removal',
 
 test('requires consent for an exec plugin in a pasted kubeconfig', async () => {
   const exec = '{exec: {command: evil, apiVersion: client.authentication.k8s.io/v1}}'
-  const kubeconfig = await open([write('own', config({ user: exec }))])
+  const kubeconfig = await open([write('trusted', config({ user: exec }))])
   await kubeconfig.paste(config({ name: 'pasted', user: exec }))
   expect(findContext(kubeconfig, 'a').needsConsent).toBe(false)
   expect(findContext(kubeconfig, 'pasted')).toMatchObject({

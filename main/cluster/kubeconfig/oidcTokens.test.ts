@@ -12,7 +12,7 @@ let file: string
 
 const blockConfig = (id = 'id-token: old-id'): string => `# My clusters
 users:
-- {name: other, user: {auth-provider: {name: oidc, config: {id-token: theirs}}}}
+- {name: other, user: {auth-provider: {name: oidc, config: {id-token: other-id}}}}
 - name:   'me'
   user:
     auth-provider:

@@ -78,7 +78,7 @@ test.each([
   ['an unclosed flow sequence', 'contexts: [\n- name: a\n', /^Line \d+, column \d+/],
   ['a code fence', '```yaml\nusers: []\n```', /Markdown code fence/],
   ['a non-breaking space', 'kind:\u00a0Config\nusers: []', /U\+00A0/],
-  ['a // comment', '// mine\nusers: []', /start with #/],
+  ['a // comment', '// comment\nusers: []', /start with #/],
 ])('reports %s with its line and column', (_name, text, message) => {
   const { problem, contexts, isKubeconfig } = parseKubeconfig(text)
   expect(problem?.message).toMatch(message)
@@ -97,7 +97,7 @@ test.each([
   ['an escape', `users:\n- user:\n    password: "\\${secret}"\n`],
   ['a value with a colon', `users:\n- user:\n    password: ${secret}: x\n`],
   ['a value that begins with an at sign', `users:\n- user:\n    password: @${secret}\n`],
-  ['a value that begins with a grave accent', `users:\n- user:\n    password: \`${secret}\n`],
+  ['a value that begins with a backtick', `users:\n- user:\n    password: \`${secret}\n`],
   ['a value that begins with a percent sign', `users:\n- user:\n    password: %${secret}\n`],
   ['an unterminated string', `users:\n- user:\n    password: "${secret}\n`],
   ['text after quotes', `users:\n- user:\n    password: "a" ${secret}\n`],

@@ -33,10 +33,10 @@ export class Channels {
   async connect(request: ChannelRequest, link: Link): Promise<ChannelSocket> {
     const { recorder, isReadOnly, ...rest } = this.#options
     assertChannelAllowed(request, isReadOnly())
-    const { context, path } = { ...request, context: rest.context }
+    const { context } = rest
     // Do not record the command, which may be sensitive.
     const query = Object.fromEntries(request.query.filter(([name]) => name !== 'command'))
-    const recording = recorder?.begin({ context, method: 'GET', path, query, isStream: true })
+    const recording = recorder?.begin({ context, method: 'GET', path: request.path, query, isStream: true })
     return connect(request, { ...rest, link, recording, closeSignal: this.#controller.signal })
   }
 

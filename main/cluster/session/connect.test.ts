@@ -103,11 +103,11 @@ describe('opening', () => {
     })
     writeFileSync(file, 'new')
     server.handler = ({ headers }, response) =>
-      headers.authorization !== 'Bearer new' && json(response, 401, { kind: 'Status', message: 'no' })
+      headers.authorization !== 'Bearer new' && json(response, 401, { kind: 'Status', message: 'Unauthorized' })
     const channel = await session.connect(exec)
     channel.close()
     writeFileSync(file, 'third')
-    server.handler = (_request, response) => json(response, 401, { kind: 'Status', message: 'no' })
+    server.handler = (_request, response) => json(response, 401, { kind: 'Status', message: 'Unauthorized' })
     expect(await expectError(session.connect(exec))).toMatchObject({
       kind: 'loginNeeded',
       resource: exec.purpose,
@@ -119,7 +119,7 @@ describe('opening', () => {
     [403, { reason: 'Forbidden', message: 'pods "x" is forbidden' }, 'denied', 'pods "x" is forbidden'],
     [404, { reason: 'NotFound', message: 'pods "x" not found' }, 'gone', 'pods "x" not found'],
     [400, { reason: 'BadRequest', message: 'container y is not valid' }, 'invalid', 'container y'],
-    [500, { reason: 'InternalError', message: 'dial tcp: no' }, 'serverFault', 'dial tcp: no'],
+    [500, { reason: 'InternalError', message: 'dial tcp: refused' }, 'serverFault', 'dial tcp: refused'],
     [200, {}, 'serverFault', 'does not support WebSockets'],
   ])("reports the server's error for status %d", async (code, fields, kind, message) => {
     server.handler = (request, response) =>
@@ -155,11 +155,11 @@ describe('opening', () => {
     const open = recorder.getTimings(session.context, true)
     expect(open.streams.map(stream => stream.path)).toEqual([`${exec.path}?container=main`])
     channel.close()
-    server.handler = (_request, response) => json(response, 403, { kind: 'Status', message: 'no' })
+    server.handler = (_request, response) => json(response, 403, { kind: 'Status', message: 'Forbidden' })
     await expectError(session.connect(exec))
     const { requests, streams } = recorder.getTimings(session.context, true)
     expect(streams).toEqual([])
-    expect(requests.slice(0, 2).map(({ status, failure: kind }) => [status, kind])).toEqual([
+    expect(requests.slice(0, 2).map(({ status, failure }) => [status, failure])).toEqual([
       [403, 'denied'],
       [101, null],
     ])
@@ -294,10 +294,10 @@ describe('an open channel', () => {
     server.onChannel = socket => {
       socket.send('a')
       socket.send('b')
-      socket.close(4000, 'why')
+      socket.close(4000, 'shutting down')
     }
     const channel = await session.connect(exec)
-    expect(await channel.closed).toEqual({ code: 4000, reason: 'why' })
+    expect(await channel.closed).toEqual({ code: 4000, reason: 'shutting down' })
     expect(await read(channel, 9)).toEqual(['a', 'b'])
     expect(await expectError(channel.send(Buffer.from('c')))).toMatchObject({ kind: 'unreachable' })
   })

@@ -139,8 +139,8 @@ test('reports a missing token file unless there is a fallback token', async () =
   const file = tempPath('missing')
   const state = await waitForState(open({ authentication: { type: 'tokenFile', file, fallback: '' } }))
   expect(state.reason).toMatchObject({ kind: 'badConfig', message: expect.stringContaining(file) })
-  await waitForState(open({ authentication: { type: 'tokenFile', file, fallback: 'given' } }))
-  expect(authHeaders()[0]).toBe('Bearer given')
+  await waitForState(open({ authentication: { type: 'tokenFile', file, fallback: 'fallback-token' } }))
+  expect(authHeaders()[0]).toBe('Bearer fallback-token')
 })
 
 test('a plugin runs once for many requests', async () => {
@@ -207,10 +207,10 @@ test('passes cluster info, arguments and environment variables to the plugin', a
 test.each([
   [
     'fails',
-    'console.error("no access for you"); process.exitCode = 3',
+    'console.error("access denied"); process.exitCode = 3',
     {},
     /plugin\.cjs exited with code 3/,
-    /no access for you/,
+    /access denied/,
   ],
   ['prints nothing', '', {}, /output is empty/, null],
   ['prints invalid JSON', 'console.log("hello")', {}, /not a JSON/, null],

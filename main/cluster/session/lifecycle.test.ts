@@ -29,7 +29,7 @@ beforeAll(() => {
   ca = new TestCa()
 })
 beforeEach(() => {
-  folder = mkdtempSync(path.join(tmpdir(), 'life-'))
+  folder = mkdtempSync(path.join(tmpdir(), 'lifecycle-'))
   settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
 })
 afterEach(async () => {
@@ -128,14 +128,14 @@ test('reports repeated server errors until they stop', async () => {
   server.handler = ({ url }, response) =>
     isFailing &&
     /^\/(api|apis)\//.test(url) &&
-    json(response, 503, { kind: 'Status', message: 'etcd is away' })
+    json(response, 503, { kind: 'Status', message: 'etcd is unavailable' })
   for (const requestPath of ['/api/v1/pods', '/api/v1/nodes'])
     await expectError(session.request(getRequest(requestPath)))
   expect(session.state.get()).not.toHaveProperty('degradation')
   await expectError(session.request(getRequest('/api/v1/pods')))
   expect(session.state.get()).toMatchObject({
     phase: 'ready',
-    degradation: { since: expect.any(Number), reason: { status: 503, message: 'etcd is away' } },
+    degradation: { since: expect.any(Number), reason: { status: 503, message: 'etcd is unavailable' } },
   })
   isFailing = false
   await waitForState(session, ({ degradation }) => degradation === undefined)

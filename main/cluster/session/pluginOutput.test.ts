@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parsePluginOutput } from './pluginOutput.ts'
 
-test('keeps a device link whole and removes colors', () => {
+test('keeps a device login URL intact and removes colors', () => {
   const url = 'https://login.test/device?code=WXYZ-1234'
   expect(parsePluginOutput(`Open \x1b[1m${url}\x1b[0m.\r\n`)).toEqual([
     { text: 'Open ' },

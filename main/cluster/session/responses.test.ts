@@ -12,7 +12,7 @@ test.each([
   ['a trailing date', ['299 - "a" "Wed, 21 Oct 2015 07:28:00 GMT"'], ['a']],
   ['none', [], []],
   ['malformed headers', ['hello', '299', '299 - "open'], []],
-] as const)('warnings: %s', (_name, headers, texts) => {
+] as const)('parses Warning headers: %s', (_name, headers, texts) => {
   expect(parseWarnings(headers)).toEqual(texts)
 })
 
@@ -45,8 +45,8 @@ test.each([
 })
 
 test('prefixes each cause with its field', () => {
-  const details = { causes: [{ field: 'spec.x', message: 'bad' }, { message: 'only' }, {}, null, 5] }
-  expect(toErrorBody(422, status({ message: 'm', details })).causes).toEqual(['spec.x: bad', 'only'])
+  const details = { causes: [{ field: 'spec.x', message: 'bad' }, { message: 'no field' }, {}, null, 5] }
+  expect(toErrorBody(422, status({ message: 'm', details })).causes).toEqual(['spec.x: bad', 'no field'])
 })
 
 test.each([
@@ -69,7 +69,7 @@ test('compares a Retry-After date with the local clock if there is no Date heade
 test.each([
   ['<html><body>502</body></html>', 'The API server returned status 502.'],
   ['', 'The API server returned status 502.'],
-  ['upstream is gone', 'upstream is gone'],
+  ['upstream unavailable', 'upstream unavailable'],
   ['{"kind":"Other"}', '{"kind":"Other"}'],
   ['{"kind":"Status","message":5,"details":[]}', '{"kind":"Status","message":5,"details":[]}'],
 ])('derives a message from a non-Status body: %j', (text, message) => {

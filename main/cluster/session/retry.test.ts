@@ -58,7 +58,7 @@ test.each([
   ['a throttled write', 11, confirmed(), 429, retryAfter],
   ['a write with 429 and no Retry-After', 1, confirmed(), 429, {}],
   ['a write with 504', 1, confirmed(), 504, retryAfter],
-  ['a stopped write', 1, { ...confirmed(), retrySignal: AbortSignal.abort() }, 429, retryAfter],
+  ['a write whose retries were canceled', 1, { ...confirmed(), retrySignal: AbortSignal.abort() }, 429, retryAfter],
   ['an eviction', 1, confirmed({ ...patch, method: 'POST', path: `${path}/eviction` }), 429, retryAfter],
   ['a redirect loop', 11, getRequest(path), 302, { location: path }],
   ['a read redirected to a workload', 1, getRequest(path), 302, { location: `/moved${path}/proxy/` }],

@@ -26,7 +26,7 @@ class ManualClock implements Clock {
   }
 }
 
-const serverError: AppErrorBody = { kind: 'serverFault', status: 503, message: 'away' }
+const serverError: AppErrorBody = { kind: 'serverFault', status: 503, message: 'Service Unavailable' }
 const corePath = '/api/v1/pods'
 const groupPath = '/apis/metrics.k8s.io/v1beta1/pods'
 

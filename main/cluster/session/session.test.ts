@@ -53,7 +53,7 @@ async function expectError(work: Promise<unknown>): Promise<AppErrorBody> {
     () => null,
     (reason: unknown) => reason,
   )
-  if (!isAppError(error)) throw new Error(`no AppError: ${error}`)
+  if (!isAppError(error)) throw new Error(`expected an AppError, but got: ${error}`)
   return error.body
 }
 
@@ -67,7 +67,7 @@ test('fetches the version and user name, then becomes ready', async () => {
 
 test.each([403, 404])('becomes ready even if both probes return %d', async code => {
   const server = await serve()
-  server.handler = (_request, response) => json(response, code, { kind: 'Status', message: 'no' })
+  server.handler = (_request, response) => json(response, code, { kind: 'Status', message: 'probe rejected' })
   expect(await waitForState(open(createTestContext(urlOf(server))))).toMatchObject({ phase: 'ready' })
 })
 
@@ -183,7 +183,7 @@ test('sends correctly encoded impersonation headers', async () => {
   expect(values('impersonate-uid')).toEqual(['7'])
   expect(values('impersonate-group')).toEqual(['a', 'b'])
   expect(values('impersonate-extra-acme.com%2fteam')).toEqual(['x', 'y'])
-  const third = getRequest('/x', { headers: { 'impersonate-user': 'third' } })
+  const third = getRequest('/x', { headers: { 'impersonate-user': 'other-user' } })
   expect(await expectError(session.request(third))).toMatchObject({ reason: 'ActsAsAnother' })
   expect(server.requestsTo('/x')).toEqual([])
 })
@@ -249,14 +249,14 @@ test('cancels a request both before and after the response starts', async () => 
   const server = await serve()
   server.handler = ({ url }, response) => {
     if (url === '/silent') return true
-    if (url === '/begun') return Boolean(response.writeHead(200).write('a'))
+    if (url === '/stream') return Boolean(response.writeHead(200).write('a'))
     return false
   }
   const session = open(createTestContext(urlOf(server)))
   await waitForState(session)
   const abort = new AbortController()
   const silent = session.request(getRequest('/silent', { signal: abort.signal }))
-  const streaming = await session.request(getRequest('/begun', { idleTimeout: null, signal: abort.signal }))
+  const streaming = await session.request(getRequest('/stream', { idleTimeout: null, signal: abort.signal }))
   const rest = expectError(streaming.text())
   setTimeout(() => abort.abort(), 50)
   expect(await expectError(silent)).toMatchObject({ kind: 'cancelled' })
@@ -367,11 +367,11 @@ test('sends no credentials to a local socket', async () => {
 test('counts watches and requests until their bodies end', async () => {
   const server = await serve()
   server.handler = ({ url }, response) =>
-    url.startsWith('/begun') && Boolean(response.writeHead(200).write('a'))
+    url.startsWith('/stream') && Boolean(response.writeHead(200).write('a'))
   const session = open(createTestContext(urlOf(server)))
   await waitForState(session, ({ userName }) => userName !== undefined)
-  const watch = await session.request(getRequest('/begun', { idleTimeout: null }))
-  const read = await session.request(getRequest('/begun2'))
+  const watch = await session.request(getRequest('/stream', { idleTimeout: null }))
+  const read = await session.request(getRequest('/stream2'))
   expect(session.getStats()).toMatchObject({
     watches: 1,
     requestsInFlight: 1,
@@ -380,7 +380,7 @@ test('counts watches and requests until their bodies end', async () => {
   watch.dispose()
   read.dispose()
   await expect.poll(() => session.getStats()).toMatchObject({ watches: 0, requestsInFlight: 0 })
-  await expectError(session.request(getRequest('/nothing')))
+  await expectError(session.request(getRequest('/missing')))
   expect(session.getStats()).toMatchObject({ watches: 0, requestsInFlight: 0 })
 })
 

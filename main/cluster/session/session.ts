@@ -195,7 +195,8 @@ class Session implements OpenedSession {
 
   retry(): void {
     if (this.#isClosed) return
-    this.#link.replaceConnections()()
+    const destroyOldConnections = this.#link.replaceConnections()
+    destroyOldConnections()
     this.#resetBackoff()
     this.#setPhase('connecting')
     void this.#connect()
@@ -378,7 +379,7 @@ class Session implements OpenedSession {
       const isCancelled = request.signal?.aborted || this.#isClosed
       recording?.onEnd(isCancelled ? 'cancelled' : toErrorBody(error).kind)
       onFinish()
-      if (request.signal?.aborted || this.#isClosed) throw this.#canceledError(request)
+      if (isCancelled) throw this.#canceledError(request)
       throw error
     }
   }

@@ -205,7 +205,7 @@ async function echo(session: OpenedSession): Promise<string> {
     protocols: ['v5.channel.k8s.io'],
     purpose: 'test',
   })
-  await channel.send(Buffer.from('through'))
+  await channel.send(Buffer.from('ping'))
   const { value } = await channel.messages[Symbol.asyncIterator]().next()
   channel.close()
   return Buffer.from(value ?? []).toString()
@@ -262,7 +262,7 @@ test.each([
     const session = open(server, tls, { proxyUrl: proxy.url })
     expect((await waitForState(session)).phase).toBe('ready')
     expect(proxy.tunnels).toContain(`127.0.0.1:${server.port}`)
-    expect(await echo(session)).toBe('through')
+    expect(await echo(session)).toBe('ping')
     const namedServer = await serve(pairs.name)
     expect((await waitForState(open(namedServer, tls, { proxyUrl: proxy.url }))).reason?.message).toMatch(
       /different hostname/,
@@ -327,7 +327,7 @@ test.each(['socks5', 'socks5h'])(
     const session = open(server, tls, { proxyUrl })
     expect((await waitForState(session)).phase).toBe('ready')
     expect(proxy.tunnels).toContain(server.port)
-    expect(await echo(session)).toBe('through')
+    expect(await echo(session)).toBe('ping')
     const namedServer = await serve(pairs.name)
     expect((await waitForState(open(namedServer, tls, { proxyUrl }))).reason?.message).toMatch(
       /different hostname/,
@@ -348,7 +348,7 @@ test('uses the client certificate and tls-server-name for WebSockets', async () 
     { clientCertificate: { certificate: inline(pairs.jane.cert), key: inline(pairs.jane.key) } },
   )
   await waitForState(session)
-  expect(await echo(session)).toBe('through')
+  expect(await echo(session)).toBe('ping')
   expect(server.requests.at(-1)).toMatchObject({
     client: 'jane',
     servername: 'kube.example.com',

@@ -135,7 +135,7 @@ onLinux.each([
   [
     'rejects sigalgs',
     `const create = tls.createSecureContext
-    tls.createSecureContext = options => { if (options.sigalgs) throw new Error('no'); return create(options) }`,
+    tls.createSecureContext = options => { if (options.sigalgs) throw new Error('unsupported sigalgs'); return create(options) }`,
   ],
 ])('trusts a system CA when the runtime %s', async (_name, patch) => {
   const withoutCa = { tls: { serverName: '', insecure: false } }

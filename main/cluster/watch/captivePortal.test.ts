@@ -124,7 +124,7 @@ test('recovers once the portal is gone', async () => {
   server.handler = ({ url }, response) => {
     if (isPortal) return Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
     if (!url.startsWith('/api/v1/pods')) return false
-    if (url.includes('watch=')) return json(response, 400, { kind: 'Status', message: 'no watch' })
+    if (url.includes('watch=')) return json(response, 400, { kind: 'Status', message: 'watch is not supported' })
     return json(response, 200, { kind: 'PodList', metadata: { resourceVersion: '1' }, items: [] })
   }
   open()

@@ -37,7 +37,7 @@ it('ObjectStore records puts, removals and objects missing from a relist', () =>
   put('b')
   let { version } = store.changes
   store.remove('n', 'a')
-  store.remove('n', 'none')
+  store.remove('n', 'missing')
   expect(since(version)).toEqual(['n/a'])
   version = store.changes.version
   store.begin()

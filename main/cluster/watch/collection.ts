@@ -328,7 +328,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       if (error instanceof LineTooLong) throw error
       this.#phases.markCurrent()
       this.#needsVersionCheck = true
-      return { type: 'cut', error: connectionError(error, this.#api.session, this.#purpose()) }
+      return { type: 'disconnected', error: connectionError(error, this.#api.session, this.#purpose()) }
     } finally {
       guard.cancel()
       this.#connection = null
@@ -488,7 +488,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     if (rest.length === 0) return { type: this.version === '' ? 'incompleteStream' : 'ended' }
     if (rest[0] !== openingBrace) return this.#malformedOutcome('invalid JSON at the end of the stream')
     const message = 'The connection was lost in the middle of a watch event.'
-    return { type: 'cut', error: this.#withContext({ kind: 'unreachable', message }) }
+    return { type: 'disconnected', error: this.#withContext({ kind: 'unreachable', message }) }
   }
 
   #withContext(error: AppErrorBody): AppErrorBody {

@@ -53,14 +53,14 @@ const cases: readonly [string, ReflectorState, Step, Outcome, string][] = [
     'delays the stale status after a disconnect',
     live,
     'watch',
-    { type: 'cut', error: error('unreachable') },
+    { type: 'disconnected', error: error('unreachable') },
     'watch, staleSoon, backoff',
   ],
   [
     'restarts an interrupted initial list',
     fresh,
     'stream',
-    { type: 'cut', error: error('unreachable') },
+    { type: 'disconnected', error: error('unreachable') },
     'stream, staleSoon, backoff',
   ],
   [
@@ -190,7 +190,7 @@ describe('backoff', () => {
   }
 
   test('grows when connections drop immediately', () => {
-    expect(repeat({ type: 'cut', error: error('unreachable') }, 10, 5).wait).toEqual({
+    expect(repeat({ type: 'disconnected', error: error('unreachable') }, 10, 5).wait).toEqual({
       type: 'backoff',
       failures: 4,
     })

@@ -12,7 +12,7 @@ export type Outcome =
   /** The server closed the watch normally, e.g. after `timeoutSeconds`. */
   | { readonly type: 'ended' }
   /** The connection of a live watch broke. */
-  | { readonly type: 'cut'; readonly error: AppErrorBody }
+  | { readonly type: 'disconnected'; readonly error: AppErrorBody }
   /** The connection is open, but neither it nor the server responds. */
   | { readonly type: 'stalled'; readonly error: AppErrorBody }
   /** Restart the watch from the same version. */
@@ -107,7 +107,7 @@ export function decideNextStep(
       return handleListed(state, step)
     case 'ended':
       return reconnect(state, openMs, keepStatus)
-    case 'cut':
+    case 'disconnected':
       return reconnect(state, openMs, { type: 'staleSoon', error: outcome.error })
     case 'renewed':
     case 'woken':

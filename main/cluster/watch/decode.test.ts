@@ -70,7 +70,7 @@ describe('rows', () => {
   test('are preceded by their column definitions', () => {
     const object = {
       ...table(metadata),
-      columnDefinitions: [{ name: 'Name', type: 'string', priority: 0 }, 'odd'],
+      columnDefinitions: [{ name: 'Name', type: 'string', priority: 0 }, 'not a column'],
     }
     expect(decode({ type: 'ADDED', object })[0]).toEqual({
       type: 'columns',
@@ -103,7 +103,7 @@ test('gives metadata objects the requested kind and leaves full objects unchange
 test('reads the columns from the bookmark of an empty list', () => {
   const object = {
     ...table({ resourceVersion: '9', annotations: { 'k8s.io/initial-events-end': 'true' } }),
-    columnDefinitions: [{ name: 'Name', type: 'string', description: 'its name', priority: 0 }],
+    columnDefinitions: [{ name: 'Name', type: 'string', description: 'Object name', priority: 0 }],
   }
   expect(decode({ type: 'BOOKMARK', object })).toMatchObject([
     { type: 'columns', columns: [{ name: 'Name' }] },

@@ -310,8 +310,8 @@ describe('recovery', () => {
   })
 
   test('reports readable namespaces after a 403', async () => {
-    session.namespaces.set(['shop', 'till', 'bank'])
-    api.allowed = ['shop', 'till']
+    session.namespaces.set(['shop', 'web', 'bank'])
+    api.allowed = ['shop', 'web']
     server.script = (_, response) => {
       sendFailure(response, 403, 'Forbidden')
       return true
@@ -321,14 +321,14 @@ describe('recovery', () => {
       expect(watch.phase.get()).toMatchObject({
         phase: 'denied',
         error: { kind: 'denied', status: 403 },
-        readableNamespaces: ['shop', 'till'],
+        readableNamespaces: ['shop', 'web'],
       }),
     )
     // A newly configured namespace is added without another cluster-wide request.
-    api.allowed = ['shop', 'till', 'lab']
-    session.namespaces.set(['shop', 'till', 'bank', 'lab'])
+    api.allowed = ['shop', 'web', 'lab']
+    session.namespaces.set(['shop', 'web', 'bank', 'lab'])
     await eventually(() =>
-      expect(watch.phase.get()).toMatchObject({ readableNamespaces: ['shop', 'till', 'lab'] }),
+      expect(watch.phase.get()).toMatchObject({ readableNamespaces: ['shop', 'web', 'lab'] }),
     )
     expect(server.requests).toHaveLength(2)
     server.script = null
@@ -382,7 +382,7 @@ describe('recovery', () => {
     expect(requestTimes[1]! - requestTimes[0]!).toBeGreaterThanOrEqual(990)
   })
 
-  test.each(['{"type":"ADDED","obj\n', 'null\n', '{"type":"WHAT","object":{}}\n'])(
+  test.each(['{"type":"ADDED","obj\n', 'null\n', '{"type":"UNKNOWN","object":{}}\n'])(
     'relists with a reason after the malformed line %j',
     async line => {
       const watch = open()

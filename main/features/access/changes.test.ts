@@ -139,10 +139,10 @@ describe('a binding whose role cannot be read', () => {
 describe('escalation paths', () => {
   const account = (name: string) => userSubject(`system:serviceaccount:${name}`)
   const stored = [
-    ...createMinimalGrant(account('data:boss'), accessRequest('*', '*.*')),
+    ...createMinimalGrant(account('data:admin'), accessRequest('*', '*.*')),
     ...createMinimalGrant(
-      account('shop:hop'),
-      accessRequest('create', 'serviceaccounts/token', 'data', 'boss'),
+      account('shop:deployer'),
+      accessRequest('create', 'serviceaccounts/token', 'data', 'admin'),
     ),
   ]
   const addObjects = (added: readonly KubeObject[], others: readonly KubeObject[] = []) =>
@@ -155,7 +155,7 @@ describe('escalation paths', () => {
 
   it('reports a new path with its steps', () => {
     const message =
-      'Could run a Pod as ServiceAccount shop/hop, then request a token for ServiceAccount data/boss, which is a cluster administrator.'
+      'Could run a Pod as ServiceAccount shop/deployer, then request a token for ServiceAccount data/admin, which is a cluster administrator.'
     expect(addObjects(jobs).effects).toMatchObject([
       { id: 'escalation', severity: 'danger', causes: [{ source: 'User ada', message }] },
       { id: 'permissionsGained' },

@@ -123,7 +123,7 @@ describe('query scope', () => {
     ['get,bind', clusterRoles, '', '', 'binder global'],
     ['*', 'nodes', 'shop', '', 'global'],
     ['impersonate', 'users', '', '', 'global'],
-  ])('%s %s in "%s" named "%s"', (verb, resource, namespace, name, expected) => {
+  ])('finds who can %s %s in namespace "%s" with name "%s"', (verb, resource, namespace, name, expected) => {
     const users = queryWhoCan(verb, resource, namespace, name).subjects.filter(({ kind }) => kind === 'User')
     expect(users.map(item => item.name).toSorted()).toEqual(expected.split(' '))
   })
@@ -173,7 +173,7 @@ describe('comparing permissions', () => {
       createInput(rbacObjects, { notes, query: { type: 'permissions', subject } }),
       'shop',
     )
-    if (result === null || typeof result === 'string') throw new Error(`No answer: ${result}`)
+    if (result === null || typeof result === 'string') throw new Error(`Expected permissions, got: ${result}`)
     return result
   }
 
@@ -188,10 +188,10 @@ describe('comparing permissions', () => {
   })
 
   it('notes when a subject has no bindings', () => {
-    expect(getPermissions('hop1').note).toBe(
-      'No binding names User hop1. Any permissions come from its groups.',
+    expect(getPermissions('carol').note).toBe(
+      'No binding names User carol. Any permissions come from its groups.',
     )
-    expect(getPermissions('hop1', objects, unreadable).note).toBe('No readable binding names User hop1.')
+    expect(getPermissions('carol', objects, unreadable).note).toBe('No readable binding names User carol.')
     for (const subject of ['ada', 'User:ada', '', 'Group:system:masters'])
       expect(getPermissions(subject).note).toBe('')
   })

@@ -73,7 +73,7 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
   const worker = new AdmissionWorker()
   const createView = (context: ContextId, notify: () => void) =>
     new LiveView({ api: contexts.get(context), watches, clock, notify })
-  const view = <Value>(context: ContextId, notify: () => void, read: (sources: Sources) => Value) =>
+  const startView = <Value>(context: ContextId, notify: () => void, read: (sources: Sources) => Value) =>
     createView(context, notify).start(sources => read(sourcesFor(context, sources)))
   const watchFindings = shareStream((api, notify) =>
     openFindings({
@@ -85,7 +85,7 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
     ...traces.handlers,
     ...auditHandlers(deps, audits),
     ...violationHandlers({ contexts, watches, clock, audits }),
-    'admission.policies': ({ context }, notify) => view(context, notify, readPolicies),
+    'admission.policies': ({ context }, notify) => startView(context, notify, readPolicies),
     'admission.catalog': ({ context }, notify) => {
       const liveView = createView(context, notify)
       let state: ReturnType<typeof watchFindings> | undefined
@@ -97,10 +97,8 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
       }
       return liveView.start(sources => readCatalog(sourcesFor(context, sources), decode, getFindings))
     },
-    'admission.webhooks': ({ context }, notify) =>
-      view(context, notify, sources => readWebhooks(sources, decode)),
-    'admission.backend': ({ context, backend }, notify) =>
-      view(context, notify, sources => readBackend(sources, decode, backend)),
+    'admission.webhooks': ({ context }, notify) => startView(context, notify, sources => readWebhooks(sources, decode)),
+    'admission.backend': ({ context, backend }, notify) => startView(context, notify, sources => readBackend(sources, decode, backend)),
     'admission.backends': ({ context }, notify) => {
       const liveView = createView(context, notify)
       const crds = liveView.register(new CrdSummaryWatch(liveView))

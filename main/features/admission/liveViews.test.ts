@@ -9,7 +9,7 @@ import { createAdmission, createTraces } from './index.ts'
 
 /** In-memory fake that tracks open watches. */
 class MemoryWatches implements Pick<Watches, 'objects'> {
-  readonly open = new Map<ObjectWatch, { target: WatchTarget; changed: () => void }>()
+  readonly open = new Map<ObjectWatch, { target: WatchTarget; notify: () => void }>()
   readonly store = new Map<string, KubeObject[]>()
   readonly phases = new Map<string, SourcePhase>()
   readonly opened: string[] = []
@@ -36,18 +36,18 @@ class MemoryWatches implements Pick<Watches, 'objects'> {
         return () => listeners.delete(listener)
       },
       release() {
-        if (listeners.size > 0) throw new Error('released with a listener left')
+        if (listeners.size > 0) throw new Error('watch released while it still has listeners')
         if (!open.delete(watch)) throw new Error('released twice')
       },
     }
-    open.set(watch, { target, changed: () => [...listeners].map(listener => listener()) })
+    open.set(watch, { target, notify: () => [...listeners].map(listener => listener()) })
     return watch
   }
 
   set(resource: string, ...objects: KubeObject[]): void {
     this.store.set(resource, objects)
-    for (const { target, changed } of this.open.values()) {
-      if (resourceKey(target.resource) === resource) changed()
+    for (const { target, notify } of this.open.values()) {
+      if (resourceKey(target.resource) === resource) notify()
     }
   }
 }
@@ -126,7 +126,7 @@ function harness(resources: readonly ResourceInfo[] = allResources) {
   })
   const openPort = () => Promise.reject(new Error('unexpected openPort call'))
   const share = (): never => {
-    throw new Error('these views share no stores')
+    throw new Error('unexpected share call')
   }
   const { handlers } = createAdmission({
     opa: { evaluate: async () => new Map() },
@@ -137,7 +137,7 @@ function harness(resources: readonly ResourceInfo[] = allResources) {
     sourcesFor,
     traces,
     releaseReader: () => {
-      throw new Error('these views read no releases')
+      throw new Error('unexpected releaseReader call')
     },
     openPort,
   })
@@ -216,7 +216,7 @@ describe('the policy view', () => {
 
   it('reports a forbidden kind as unreadable, not empty', () => {
     const fixture = harness()
-    const error = { kind: 'denied', message: 'no' } as const
+    const error = { kind: 'denied', message: 'Forbidden' } as const
     fixture.watches.phases.set(bindingKey, { phase: 'denied', error, readableNamespaces: [] })
     fixture.watches.set(policyKey, policy)
     const state = fixture.handlers['admission.policies']({ context: 'c' }, () => undefined)

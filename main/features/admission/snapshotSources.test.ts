@@ -71,7 +71,7 @@ const hook = (created = timestamp) =>
         {
           name: 'guard.example.org',
           clientConfig: { service: { namespace: 'guard', name: 'guard' } },
-          rules: [{ operations: ['*'], apiGroups: ['gone.org'], apiVersions: ['v1'], resources: ['gones'] }],
+          rules: [{ operations: ['*'], apiGroups: ['example.org'], apiVersions: ['v1'], resources: ['widgets'] }],
           sideEffects: 'None',
           admissionReviewVersions: ['v1'],
         },
@@ -87,7 +87,7 @@ function readWebhook(...objects: readonly KubeObject[]) {
     () => ({ certificates: [], undecodable: 0, failure: null }) as never,
   )
   const [entry] = webhooks
-  if (entry === undefined) throw new Error('there is no webhook')
+  if (entry === undefined) throw new Error('expected a webhook')
   return { ...entry, codes: entry.problems.map(({ id, severity }) => `${severity} ${id}`) }
 }
 

@@ -11,10 +11,10 @@ it('stops listing once the size limit is exceeded', async () => {
   })
   const contexts = { get: () => ({ list, find: () => null }) } as unknown as OpenContexts
   const resource = { group: '', version: 'v1', resource: 'configmaps' }
-  const ignored = { serverFields: true, defaults: true, paths: [] }
+  const ignore = { serverFields: true, defaults: true, paths: [] }
   const run = new KindRun(
     contexts,
-    { before: 'a', after: 'b', resource, namespaces: [], ignore: ignored },
+    { before: 'a', after: 'b', resource, namespaces: [], ignore },
     () => undefined,
   )
   await run.start()

@@ -13,10 +13,10 @@ const store = eventStores.create(api, {
   labelSelector: '',
   fieldSelector: '',
 })
-let count = 0
+let lastId = 0
 
 function read(object: object): EventSummary {
-  const name = `e${++count}`
+  const name = `e${++lastId}`
   store.put({
     ...{
       namespace: 'shop',
@@ -42,7 +42,7 @@ test('parses v1 and events.k8s.io events identically', () => {
     involvedObject: subject,
     type: 'Warning',
     reason: 'BackOff',
-    message: 'again',
+    message: 'Back-off restarting container',
     source: { component: 'kubelet', host: 'a' },
     firstTimestamp: timestamp(10),
     lastTimestamp: timestamp(20),
@@ -52,7 +52,7 @@ test('parses v1 and events.k8s.io events identically', () => {
     regarding: subject,
     type: 'Warning',
     reason: 'BackOff',
-    note: 'again',
+    note: 'Back-off restarting container',
     reportingController: 'kubelet',
     deprecatedSource: { host: 'a' },
     eventTime: timestamp(10),
@@ -92,9 +92,8 @@ test('groups similar events, sorts them newest first and filters them', () => {
   ]
   const all = filterGroups(groupEvents(records), noFilter, api)
   expect(
-    all.groups.map(({ reason, count: times, events, firstSeen, lastSeen }) => [
-      reason,
-      times,
+    all.groups.map(({ reason, count, events, firstSeen, lastSeen }) => [
+      reason, count,
       events,
       firstSeen,
       lastSeen,
@@ -109,7 +108,7 @@ test('groups similar events, sorts them newest first and filters them', () => {
   ])
   expect(filterGroups(groupEvents(records), { ...noFilter, types: ['Warning'] }, api).matching).toBe(1)
   expect(filterGroups(groupEvents(records), { ...noFilter, text: 'WEB failed' }, api).matching).toBe(2)
-  expect(filterGroups(groupEvents(records), { ...noFilter, text: 'nothing of the kind' }, api)).toMatchObject(
+  expect(filterGroups(groupEvents(records), { ...noFilter, text: 'nonexistent' }, api)).toMatchObject(
     {
       matching: 0,
       total: 2,

@@ -132,9 +132,8 @@ function getVerbArgs(request: BuiltRequest): readonly string[] | null {
   if (resource === '' || !/json|yaml|\*/.test(accept)) return null
   const output = accept.includes('as=Table') ? [] : ['-o', accept.includes('yaml') ? 'yaml' : 'json']
   const { namespace = '', name = '' } = pathValues(request)
-  const target = { namespace, name }
   const resourceArg = group === '' ? resource : `${resource}.${version}.${group}`
-  const namespaceArgs = target.namespace === '' ? [] : ['-n', target.namespace]
+  const namespaceArgs = namespace === '' ? [] : ['-n', namespace]
   const withOptions = (verb: string, args: readonly string[], skip: readonly string[] = []) => {
     const mappers = flagsByVerb[verb] ?? {}
     const flags: string[] = []
@@ -150,13 +149,13 @@ function getVerbArgs(request: BuiltRequest): readonly string[] | null {
   if (operation.path.includes('/watch/')) return null
   switch (action) {
     case 'get':
-      if (subresource === 'log') return withOptions('log', ['logs', target.name])
-      return withOptions('get', ['get', resourceArg, target.name, ...subresourceArgs, ...output])
+      if (subresource === 'log') return withOptions('log', ['logs', name])
+      return withOptions('get', ['get', resourceArg, name, ...subresourceArgs, ...output])
     case 'list':
-      return withOptions('list', ['get', resourceArg, ...(target.namespace === '' ? ['-A'] : []), ...output])
+      return withOptions('list', ['get', resourceArg, ...(namespace === '' ? ['-A'] : []), ...output])
     case 'delete':
       return isBodyRedundant(request) && subresource === ''
-        ? withOptions('delete', ['delete', resourceArg, target.name])
+        ? withOptions('delete', ['delete', resourceArg, name])
         : null
     case 'create':
     case 'replace':
@@ -169,7 +168,7 @@ function getVerbArgs(request: BuiltRequest): readonly string[] | null {
       const type = /(?:application\/)(json|merge|strategic)/.exec(contentType)?.[1]
       if (type === undefined) return null
       const patchArgs = [`--type=${type}`, '--patch-file', 'body.yaml']
-      return withOptions('patch', ['patch', resourceArg, target.name, ...subresourceArgs, ...patchArgs])
+      return withOptions('patch', ['patch', resourceArg, name, ...subresourceArgs, ...patchArgs])
     }
     case 'connect':
       return getConnectArgs(request, name, withOptions)

@@ -1,4 +1,4 @@
-import { setImmediate as nextTurn } from 'node:timers/promises'
+import { setImmediate } from 'node:timers/promises'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { mapConcurrent, Observable, type ReadonlyObservable } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
@@ -111,7 +111,7 @@ export class ApiDocuments {
   async #readDocument(name: string, url: string): Promise<void> {
     const document = await this.#fetchJson(url)
     // Yield between parsing and processing, since each document is several MB.
-    await nextTurn()
+    await setImmediate()
     this.#documents.set(name, { url, operations: parseOperations(document) })
   }
 

@@ -11,7 +11,7 @@ const createSchema = (extraFields: Record<string, unknown> = {}): KindSchema => 
       type: 'object',
       required: ['spec'],
       properties: {
-        spec: { allOf: [reference('x.Spec')], default: {}, description: 'What is wanted.' },
+        spec: { allOf: [reference('x.Spec')], default: {}, description: 'The desired state.' },
       },
     },
     'x.Spec': {
@@ -37,7 +37,7 @@ const createSchema = (extraFields: Record<string, unknown> = {}): KindSchema => 
         ...extraFields,
       },
     },
-    'x.Part': { type: 'object', properties: { name: { type: 'string', description: 'Which of them.' } } },
+    'x.Part': { type: 'object', properties: { name: { type: 'string', description: 'Identifies the item.' } } },
   },
 })
 
@@ -48,7 +48,7 @@ describe('getFieldDetails', () => {
       type: 'Spec',
       isRequired: true,
       defaultValue: '{}',
-      documentation: 'What is wanted.',
+      documentation: 'The desired state.',
     })
     const findField = (name: string) => fields.find(child => child.name === name)
     expect(findField('mode')).toMatchObject({
@@ -73,10 +73,10 @@ describe('getFieldDetails', () => {
 
   it("finds a list item's field with or without the [] step", () => {
     expect(getFieldDetails(createSchema(), ['spec', 'parts', 'name']).field.documentation).toBe(
-      'Which of them.',
+      'Identifies the item.',
     )
     expect(getFieldDetails(createSchema(), ['spec', 'parts', '[]', 'name']).field.documentation).toBe(
-      'Which of them.',
+      'Identifies the item.',
     )
   })
 
@@ -100,8 +100,8 @@ it('searches field names, then documentation', () => {
   expect(searchFields(createSchema(), 'name').map(({ path }) => path.join('.'))).toEqual([
     'spec.parts.[].name',
   ])
-  expect(searchFields(createSchema(), 'which them')[0]?.name).toBe('name')
-  expect(searchFields(createSchema(), 'nothing of it')).toEqual([])
+  expect(searchFields(createSchema(), 'identifies item')[0]?.name).toBe('name')
+  expect(searchFields(createSchema(), 'nonexistent')).toEqual([])
 })
 
 it('reports a field in each version and the differences between versions', () => {

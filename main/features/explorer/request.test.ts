@@ -83,7 +83,7 @@ const operations = parseOperations(document)
 
 const operation = (id: string): ApiOperation => {
   const match = operations.find(candidate => candidate.id === id)
-  if (match === undefined) throw new Error(`there is no ${id}`)
+  if (match === undefined) throw new Error(`unknown operation ${id}`)
   return match
 }
 

@@ -9,9 +9,9 @@ it.each([
   ['a read-only context', entry({ isReadOnly: true }), 'ProtectedContext', /prod is read-only/],
   [
     'a snapshot',
-    entry({ origin: 'snapshot', name: 'dump.tgz' }),
+    entry({ origin: 'snapshot', name: 'backup.tgz' }),
     'NoCluster',
-    /dump\.tgz is an offline snapshot/,
+    /backup\.tgz is an offline snapshot/,
   ],
   ['the sample cluster', entry({ origin: 'sample' }), 'NoCluster', /Pods are simulated/],
 ])('rejects %s', (_label, contextEntry, reason, message) => {

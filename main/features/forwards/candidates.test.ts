@@ -46,13 +46,13 @@ describe('Pod selection', () => {
     expect(podToCandidate(object, options).isReady).toBe(expected)
   })
 
-  const candidate = (uid: string, created: number, isReady = true): Candidate => ({
+  const candidate = (uid: string, createdAt: number, isReady = true): Candidate => ({
     namespace: 'shop',
     name: uid,
     uid,
     isReady,
     isTerminated: false,
-    createdAt: created,
+    createdAt,
     resolvePort: () => 1,
   })
   it.each([

@@ -15,10 +15,10 @@ const target = (kind: string, pods: Target['pods']): Target => ({
 const deployment = target('Deployment', { type: 'selector', selector: 'app=web' })
 const pod = { name: 'web-1' } as Candidate
 const current: PodWatchStatus = { state: 'current' }
-const reason = { kind: 'unreachable', message: 'lost' } as const
+const reason = { kind: 'unreachable', message: 'connection lost' } as const
 
 it.each([
-  ['open with a pod', current, pod, { phase: 'open' }],
+  ['open when a Pod is ready', current, pod, { phase: 'open' }],
   ['open with a reason while the watch is stale', { state: 'stale', reason }, pod, { phase: 'open', reason }],
   [
     'waiting while the watch is stale and no Pod is known',

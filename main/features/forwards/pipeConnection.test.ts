@@ -59,9 +59,9 @@ const readToEnd = (socket: Socket): Promise<string> => {
 it('pipes and counts bytes in both directions until the Pod closes', async () => {
   const { client, pod, bytes, result, clock } = await setUp()
   const received = readToEnd(client)
-  pod.on('data', chunk => pod.end(`you said ${chunk}`))
+  pod.on('data', chunk => pod.end(`reply to ${chunk}`))
   client.write('hello')
-  expect(await received).toBe('you said hello')
+  expect(await received).toBe('reply to hello')
   client.end()
   expect(await result).toBeNull()
   expect(bytes).toEqual({ sent: 5, received: 14 })
@@ -71,10 +71,10 @@ it('pipes and counts bytes in both directions until the Pod closes', async () =>
 it('delivers the response after the client half-closes', async () => {
   const { client, pod, result } = await setUp()
   const received = readToEnd(client)
-  client.end('question')
+  client.end('request')
   await new Promise<void>(resolve => pod.once('data', () => resolve()))
-  pod.end('answer')
-  expect(await received).toBe('answer')
+  pod.end('response')
+  expect(await received).toBe('response')
   expect(await result).toBeNull()
 })
 
@@ -98,7 +98,7 @@ it('closes the Pod connection when the client disconnects', async () => {
 it('reports a remote error and resets the client connection', async () => {
   const { client, remote, result } = await setUp()
   const received = readToEnd(client)
-  const body = { kind: 'unreachable', message: 'lost' } as const
+  const body = { kind: 'unreachable', message: 'connection lost' } as const
   remote.destroy(new AppError(body))
   expect(await result).toEqual(body)
   await expect(received).rejects.toMatchObject({ code: 'ECONNRESET' })

@@ -5,7 +5,7 @@ import { diffReleases, getReleaseContent, getReleaseDetails } from './release.ts
 
 const document = (text: string): string => `---\n# Source: web/templates/a.yaml\n${text}\n`
 const configMap = (name: string, level = 'info'): string =>
-  document(`apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}} # kept\ndata: {level: ${level}}`)
+  document(`apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}} # a comment\ndata: {level: ${level}}`)
 const secret = (password: string): string =>
   `{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: ${password}, user: s3cret-user}}`
 const createRelease = (manifest: string, fields: object = {}) => ({

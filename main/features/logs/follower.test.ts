@@ -203,8 +203,8 @@ describe('after a disconnect', () => {
     follow(running, { tail: 0 })
     await waitForConnection()
     log.disconnect()
-    log.write('meanwhile')
-    await waitForLines('meanwhile')
+    log.write('while disconnected')
+    await waitForLines('while disconnected')
   })
 
   it('does not emit lines older than the requested tail', async () => {
@@ -223,7 +223,7 @@ describe('when a container exits', () => {
     log.write('run 0')
     const activeFollower = follow()
     await waitForLines('run 0')
-    log.write('last words')
+    log.write('final line')
     log.end()
     activeFollower.update(
       {
@@ -243,7 +243,7 @@ describe('when a container exits', () => {
     log.lines = []
     log.write('run 1')
     activeFollower.update({ ...running, run: 1, termination: { exitCode: 2, reason: 'Error' } }, 'uid-1')
-    await waitForLines('run 0', 'last words', 'run 1')
+    await waitForLines('run 0', 'final line', 'run 1')
     expect(marks).toEqual(['Container app exited with code 2 and restarted.'])
   })
 
@@ -254,14 +254,14 @@ describe('when a container exits', () => {
     await waitForLines('run 0')
     log.queuedResponses.push(response => response.destroy())
     log.disconnect()
-    log.previous = [first?.text ?? '', withTimestamp(Date.now(), 'unseen end')]
+    log.previous = [first?.text ?? '', withTimestamp(Date.now(), 'missed line')]
     log.lines = []
     log.write('run 1')
     activeFollower.update(
       { ...running, run: 1, termination: { exitCode: 137, reason: 'OOMKilled' } },
       'uid-1',
     )
-    await waitForLines('run 0', 'unseen end', 'run 1')
+    await waitForLines('run 0', 'missed line', 'run 1')
     expect(marks).toEqual(['Container app exited with code 137 (OOMKilled) and restarted.'])
   })
 
@@ -363,8 +363,8 @@ describe('error responses', () => {
         'Container app of Pod web has not started: ContainerCreating.',
       ]),
     )
-    log.write('begun')
-    await waitForLines('begun')
+    log.write('started')
+    await waitForLines('started')
   })
 
   it('reports an unreachable kubelet and retries', async () => {
@@ -376,8 +376,8 @@ describe('error responses', () => {
     )
     follow()
     await waitFor(() => expect(reason).toContain('cannot reach the kubelet on the node of Pod web'))
-    log.write('back')
-    await waitForLines('back')
+    log.write('reconnected')
+    await waitForLines('reconnected')
   })
 
   it("fails with the server's message on a 403", async () => {

@@ -81,7 +81,7 @@ describe('TimestampParser', () => {
     ['2026-01-02T03:04:05.1+02:00 text', 28, '2026-01-02T01:04:05Z', 100_000_000],
     ['2026-01-02T03:04:05.000000001-05:30 x', 36, '2026-01-02T08:34:05Z', 1],
     ['2026-01-02T03:04:05.5Z ', 23, '2026-01-02T03:04:05Z', 500_000_000],
-  ])('%s', (line, prefixLength, time, nanosecond) =>
+  ])('parses %j', (line, prefixLength, time, nanosecond) =>
     expect(read(line)).toEqual({ prefixLength, second: Date.parse(time) / 1000, nanosecond }),
   )
 
@@ -244,6 +244,6 @@ describe('SeenLines', () => {
     seen.newRun()
     expect(seen.resumeFrom).toBeNull()
     seen.resume()
-    expect([add(line(5, 'a')), add(line(3, 'of a node whose clock is late'))]).toEqual(['repeat', 'new'])
+    expect([add(line(5, 'a')), add(line(3, 'earlier timestamp'))]).toEqual(['repeat', 'new'])
   })
 })

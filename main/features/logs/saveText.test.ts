@@ -32,26 +32,26 @@ it('writes a file with mode 0600 and leaves no temp file', async () => {
 
 it('never overwrites an existing file', async () => {
   const file = path.join(folder, 'a.log')
-  await writeFile(file, 'mine')
-  await expect(save(file, chunks('other'))).rejects.toThrow('already exists')
-  expect(await readFile(file, 'utf8')).toBe('mine')
+  await writeFile(file, 'existing content')
+  await expect(save(file, chunks('new content'))).rejects.toThrow('already exists')
+  expect(await readFile(file, 'utf8')).toBe('existing content')
   // This includes a file created during the write.
   const racedFile = path.join(folder, 'b.log')
   const racingChunks = async function* (): AsyncGenerator<string> {
-    yield 'other'
-    await writeFile(racedFile, 'mine')
+    yield 'new content'
+    await writeFile(racedFile, 'existing content')
   }
   await expect(save(racedFile, racingChunks())).rejects.toThrow('already exists')
-  expect(await readFile(racedFile, 'utf8')).toBe('mine')
+  expect(await readFile(racedFile, 'utf8')).toBe('existing content')
   expect((await readdir(folder)).sort()).toEqual(['a.log', 'b.log'])
 })
 
 it('cleans up after a failure', async () => {
   const failing = async function* (): AsyncGenerator<string> {
-    yield 'begun'
-    throw new Error('no more')
+    yield 'first chunk'
+    throw new Error('read failed')
   }
-  await expect(save(path.join(folder, 'a.log'), failing())).rejects.toThrow('Cannot save the log: no more')
+  await expect(save(path.join(folder, 'a.log'), failing())).rejects.toThrow('Cannot save the log: read failed')
   expect(await readdir(folder)).toEqual([])
 })
 

@@ -150,7 +150,7 @@ class FilteredSelection implements Selection {
     const stride = new Stride()
     while (this.#position < this.#store.end) {
       const block = this.#store.block(this.#position)
-      const { end } = block
+      const end = block.end
       while (this.#position < end) {
         const seq = this.#position++
         this.#filterEntry(block, seq)
@@ -160,7 +160,7 @@ class FilteredSelection implements Selection {
   }
 
   #dropEvicted(): void {
-    const { first } = this.#store
+    const first = this.#store.first
     this.evictedCount += this.#list.dropBelow(first * 2)
     if (this.#position >= first) return
     this.#position = first

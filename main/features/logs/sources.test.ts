@@ -179,7 +179,7 @@ it('announces new and recreated Pods and reads them from the start', async () =>
   for (const response of [...openResponses]) response.end()
   await waitFor(() => expect(sources.list.find(({ pod: name }) => name === 'two')?.phase).toBe('ended'))
   const recreated = pod('two')
-  sources.sync([toPodRecord(pod('one')), { ...toPodRecord(recreated), uid: 'another' } satisfies PodRecord])
+  sources.sync([toPodRecord(pod('one')), { ...toPodRecord(recreated), uid: 'new-uid' } satisfies PodRecord])
   await waitFor(() => expect(sources.list.find(({ pod: name }) => name === 'two')?.phase).toBe('live'))
   expect(marks).toContain('Pod two was recreated.')
   expect(sources.list).toHaveLength(2)

@@ -56,23 +56,23 @@ function setUp(limits = { bytes: 64 * 1024 * 1024, lines: 500_000 }) {
   const texts = (): readonly string[] => view.render().entries.map(({ text }) => text)
   const waitForTotal = (total: number) =>
     vi.waitFor(() => expect(view.render().total).toBe(total), { timeout: 20_000 })
-  return { store, view, slicer, onChange, put: addLine, texts, waitForTotal }
+  return { store, view, slicer, onChange, addLine, texts, waitForTotal }
 }
 
 describe('a filter', () => {
   it('matches by text, level, field and source, and keeps markers', async () => {
-    const { store, view, put: addLine, texts, waitForTotal } = setUp()
+    const { store, view, addLine, texts, waitForTotal } = setUp()
     view.update(createView({}, { text: 'keep' }))
     addLine('keep 1')
     addLine('drop')
-    store.addMark({ source: 0, text: 'a gap', tone: 'warning' })
+    store.addMark({ source: 0, text: 'marker', tone: 'warning' })
     addLine('keep 2', 1)
     view.advance()
     await waitForTotal(3)
-    expect(texts()).toEqual(['keep 1', 'a gap', 'keep 2'])
+    expect(texts()).toEqual(['keep 1', 'marker', 'keep 2'])
     view.update(createView({}, { hidden: [1] }))
     await waitForTotal(3)
-    expect(texts()).toEqual(['keep 1', 'drop', 'a gap'])
+    expect(texts()).toEqual(['keep 1', 'drop', 'marker'])
     addLine('{"level":"error","a":{"b":"c"}}')
     view.update(createView({}, { levels: ['error'] }))
     await waitForTotal(2)
@@ -83,7 +83,7 @@ describe('a filter', () => {
   })
 
   it('includes context lines around matches', async () => {
-    const { view, put: addLine, waitForTotal } = setUp()
+    const { view, addLine, waitForTotal } = setUp()
     for (let line = 0; line < 100; line++) addLine(`line ${line}`)
     view.update(createView({}, { text: 'line 50', around: 2 }))
     await waitForTotal(5)
@@ -99,7 +99,7 @@ describe('a filter', () => {
   })
 
   it('yields to the event loop and can be replaced while running', async () => {
-    const { view, slicer, put: addLine, waitForTotal } = setUp()
+    const { view, slicer, addLine, waitForTotal } = setUp()
     for (let line = 0; line < 200_000; line++) addLine(`request ${line} took ${line % 300} ms`)
     let turns = 0
     let isDone = false
@@ -121,7 +121,7 @@ describe('a filter', () => {
     ['a filter', createView({}, { text: 'x+y', isPattern: true })],
     ['a search', createView({ search: search('nothing') })],
   ])('%s checks the time budget after each long line', async (_label, request) => {
-    const { view, slicer, put: addLine } = setUp()
+    const { view, slicer, addLine } = setUp()
     for (let line = 0; line < 100; line++) addLine('x'.repeat(64_000))
     view.update(request)
     await vi.waitFor(() => expect(slicer.checks).toBeGreaterThanOrEqual(100), { timeout: 20_000 })
@@ -129,7 +129,7 @@ describe('a filter', () => {
   })
 
   it('rejects an invalid pattern without changing the view', async () => {
-    const { view, put: addLine, texts } = setUp()
+    const { view, addLine, texts } = setUp()
     addLine('a')
     expect(() => view.update(createView({}, { text: '(', isPattern: true }))).toThrow(
       'Invalid regular expression',
@@ -140,7 +140,7 @@ describe('a filter', () => {
 
 describe('a window', () => {
   it('follows the end, or stays on the same lines during eviction', async () => {
-    const { store, view, put: addLine, texts } = setUp({ bytes: 64 * 1024 * 1024, lines: 10_000 })
+    const { store, view, addLine, texts } = setUp({ bytes: 64 * 1024 * 1024, lines: 10_000 })
     for (let line = 0; line < 9000; line++) addLine(`line ${line}`)
     expect(texts().at(-1)).toBe('line 8999')
     view.update(createView({ window: { start: 5000, count: 3 } }))
@@ -156,7 +156,7 @@ describe('a window', () => {
   })
 
   it('freezes while paused and counts new lines', () => {
-    const { view, put: addLine, texts } = setUp()
+    const { view, addLine, texts } = setUp()
     for (let line = 0; line < 20; line++) addLine(`line ${line}`)
     view.update(createView({ isPaused: true }))
     for (let line = 20; line < 30; line++) addLine(`line ${line}`)
@@ -169,7 +169,7 @@ describe('a window', () => {
 
 describe('a search', () => {
   it('counts matches and finds them in both directions', async () => {
-    const { view, put: addLine } = setUp()
+    const { view, addLine } = setUp()
     for (let line = 0; line < 1000; line++) addLine(`line ${line}${line % 100 === 50 ? ' here' : ''}`)
     view.update(createView({ search: search('HERE') }))
     await expect.poll(() => view.render().hits).toBe(10)
@@ -190,7 +190,7 @@ describe('a search', () => {
   })
 
   it('stops immediately on abort', async () => {
-    const { store, put: addLine } = setUp()
+    const { store, addLine } = setUp()
     for (let line = 0; line < 1000; line++) addLine(`line ${line}`)
     const view = new LinesView(
       store,
@@ -206,7 +206,7 @@ describe('a search', () => {
   })
 
   it('waits for lines that have not been searched yet', async () => {
-    const { view, put: addLine } = setUp()
+    const { view, addLine } = setUp()
     for (let line = 0; line < 100_000; line++) addLine(`line ${line}`)
     view.update(createView({ search: search('line 99999') }))
     expect(await view.find(-1, false, new AbortController().signal)).toBe(99_999)
@@ -218,7 +218,7 @@ describe('long lines', () => {
   const wide = { window: { start: 'end' as const, count: 40 } }
 
   it('are parsed across several frames', async () => {
-    const { view, onChange, put: addLine } = setUp()
+    const { view, onChange, addLine } = setUp()
     for (let line = 0; line < 40; line++) addLine(longLine(line))
     view.update(createView(wide))
     const countParsed = (): number =>
@@ -241,7 +241,7 @@ describe('long lines', () => {
   })
 
   it('match on text beyond the displayed part', async () => {
-    const { view, put: addLine } = setUp()
+    const { view, addLine } = setUp()
     for (let line = 0; line < 40; line++) addLine(longLine(line))
     view.update(createView({ ...wide, search: search('here') }))
     await vi.waitFor(() => expect(view.render().hits).toBe(40), { timeout: 20_000 })
@@ -250,7 +250,7 @@ describe('long lines', () => {
 
   it('are all parsed while a search is active', async () => {
     const measure = async (length: number): Promise<number> => {
-      const { view, put: addLine } = setUp()
+      const { view, addLine } = setUp()
       const request = { text: '(x+)+y', isPattern: true, isCaseSensitive: true }
       for (let line = 0; line < 60; line++) addLine(JSON.stringify({ text: 'x'.repeat(length) }))
       view.update(createView({ window: { start: 'end', count: 60 }, search: request }))
@@ -285,7 +285,7 @@ describe('a line', () => {
   })
 
   it('keeps its colors when truncated and exposes JSON fields', () => {
-    const { put: addLine, view } = setUp()
+    const { addLine, view } = setUp()
     addLine(`\u001b[31m${'r'.repeat(5000)}`)
     addLine('{"level":"warn","a":{"b":1}}')
     const [first, second] = view.render().entries
@@ -294,7 +294,7 @@ describe('a line', () => {
   })
 
   it('is shortened to keep a frame of 500 long lines small', () => {
-    const { view, put: addLine } = setUp()
+    const { view, addLine } = setUp()
     for (let line = 0; line < 500; line++) addLine(JSON.stringify({ text: 'x'.repeat(20_000) }))
     view.update(createView({ window: { start: 'end', count: 500 } }))
     expect(JSON.stringify(view.render()).length).toBeLessThan(2_000_000)

@@ -60,7 +60,7 @@ it.each([
   ['headless', 'client', 'shop/Service/db', '5432', 'allowed'],
   ['headless', 'client', 'moved', '5432', 'is a DNS alias'],
   ['cloud-policy', 'client', 'db', '5432', 'unknown'],
-])('%s: from %s to %s on port %s: %s', (name, from, to, port, expected) => {
+])('in the %s case, a check from %s to %s on port "%s" reports "%s"', (name, from, to, port, expected) => {
   const { check } = load(variants[name] ?? [readCase(name)])({ check: { from, to, port } })
   expect(typeof check === 'string' ? check : check?.verdict).toContain(expected)
 })
@@ -83,10 +83,10 @@ it('reports unknown if a policy kind cannot be read', () => {
 
 it.each([
   ['{podSelector: {}}', true],
-  ['{namespaceSelector: {matchLabels: {no: match}}}', true],
+  ['{namespaceSelector: {matchLabels: {team: nonexistent}}}', true],
   ['{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}', false],
   ['{ipBlock: {cidr: 172.16.0.0/28}}', false],
-])('a rule from %s may block a webhook: %s', (peer, canBlock) => {
+])('reports whether allowing only %s may block a webhook (%s)', (peer, canBlock) => {
   const tunnel = '{apiVersion: v1, kind: Pod, metadata: {name: konnectivity-agent, namespace: kube-system}}'
   const policy = read('incidents/network/policy').replace('{podSelector: {}}', peer)
   const { problems } = load([read('incidents/network/webhook'), policy, tunnel])({})

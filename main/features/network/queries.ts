@@ -5,7 +5,7 @@ import { findNetworkProblems } from '#shared/network/checks.ts'
 import {
   buildNamespaceMatrix,
   type Connection,
-  listConnections as connections,
+  listConnections,
   getExternalPeers,
   peerId,
   reachOf,
@@ -16,7 +16,7 @@ import { formatPorts, parsePorts, toPorts } from '#shared/network/ports.ts'
 import {
   findTargets,
   type ReachabilityResult,
-  checkReachability as traceConnection,
+  checkReachability,
 } from '#shared/network/reachability.ts'
 import { refOf } from '#shared/network/refs.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -47,11 +47,11 @@ export function createQueryHandler(inputs: NetworkSnapshot): (query: NetworkQuer
   }
   return query => ({
     ...common,
-    ...(query.check && { check: checkReachability(model, query.check, isComplete) }),
+    ...(query.check && { check: runCheckQuery(model, query.check, isComplete) }),
     ...(query.matrix && { matrix: getMatrix() }),
     ...(query.cell && { cell: buildWorkloadMatrix(model, query.cell, isComplete) }),
     ...(query.peersOf && { peers: findPeers(model, query.peersOf, isComplete) }),
-    ...(query.list && { list: listConnections(model, query.list) }),
+    ...(query.list && { list: runListQuery(model, query.list) }),
   })
 }
 
@@ -70,7 +70,7 @@ export function getIncompleteReasons({ policies, unevaluated }: NetworkModel): r
   ]
 }
 
-function checkReachability(
+function runCheckQuery(
   model: NetworkModel,
   { from, to, port }: Query['check'],
   isComplete: boolean,
@@ -82,7 +82,7 @@ function checkReachability(
   if (typeof targets === 'string') return targets
   if ([...sources, ...targets].every(({ peer }) => peer.ref === null))
     return 'Network policies apply only if one end is a workload.'
-  const result = traceConnection(model, sources, targets)
+  const result = checkReachability(model, sources, targets)
   if (isComplete) return result
   return { verdict: 'unknown', paths: result.paths.map(path => ({ ...path, verdict: 'unknown', ports: [] })) }
 }
@@ -114,7 +114,7 @@ function buildWorkloadMatrix(model: NetworkModel, cell: Query['cell'], isComplet
   return { from: sources.map(peerId), to: targets.map(peerId), cells, outcomes }
 }
 
-function listConnections(model: NetworkModel, filter: Query['list']): readonly Connection[] | string {
+function runListQuery(model: NetworkModel, filter: Query['list']): readonly Connection[] | string {
   const requestedPorts = parsePorts(filter.port)
   if (requestedPorts === null) return invalidPortMessage
   const [sources, targets] = [
@@ -129,7 +129,7 @@ function listConnections(model: NetworkModel, filter: Query['list']): readonly C
     typeof targets === 'string' ? requestedPorts : targets.find(target => target.peer === peer)?.ports
   const results: Connection[] = []
   for (const to of toPeers(targets)?.map(peer => [peer]) ?? [undefined])
-    for (const connection of connections(model, {
+    for (const connection of listConnections(model, {
       from: toPeers(sources),
       to,
       ports: to?.[0] === undefined ? requestedPorts : getPortsTo(to[0]),

@@ -121,19 +121,19 @@ describe('taints', () => {
 
 describe('key and value validation', () => {
   it.each([
-    ['labels', { ok: 'yes', 'example.com/also': '' }, null],
+    ['labels', { app: 'web', 'example.com/tier': '' }, null],
     ['labels', { 'a b': '' }, /Key "a b": name part must consist/],
     ['labels', { a: 'x'.repeat(64) }, /no more than 63 bytes/],
     ['labels', { 'UPPER.com/a': '' }, /prefix part/],
     ['annotations', { 'UPPER.com/a': 'anything: goes\n' }, null],
     ['annotations', { 'a/b/c': '' }, /a valid label key/],
-  ] as const)('%s %j', (type, changes, expectedError) => {
+  ] as const)('validates the %s %j', (type, changes, expectedError) => {
     const check = (): void => validateMetadataChanges(type, changes)
     if (expectedError === null) expect(check).not.toThrow()
     else expect(check).toThrow(expectedError)
   })
 
-  it.each(['', 'a/b', '..', '..data', 'ä', 'x'.repeat(254)])('key %j', key => {
+  it.each(['', 'a/b', '..', '..data', 'ä', 'x'.repeat(254)])('rejects the data key %j', key => {
     expect(() => validateDataKeys([key])).toThrow(/Invalid keys/)
   })
 })
@@ -144,21 +144,21 @@ describe('keys', () => {
     data: { text: '\ufeffa\r\n' },
     binaryData: {
       binary: Buffer.from(bytes).toString('base64'),
-      odd: Buffer.from('text').toString('base64'),
+      encoded: Buffer.from('text').toString('base64'),
     },
   })
 
   it('lists the size and format of keys in data and binaryData', () => {
     expect(listDataKeys(config)).toEqual([
       { key: 'binary', bytes: 3, format: 'binary', isSecret: false },
-      { key: 'odd', bytes: 4, format: 'text', isSecret: false },
+      { key: 'encoded', bytes: 4, format: 'text', isSecret: false },
       { key: 'text', bytes: 6, format: 'text', isSecret: false },
     ])
     expect(getDataValue(config, 'binary')).toEqual(bytes)
     expect([...getDataValue(config, 'text')]).toEqual([0xef, 0xbb, 0xbf, 0x61, 0x0d, 0x0a])
   })
 
-  it.each(['constructor', '__proto__', 'no'])('throws for the missing key %s', key => {
+  it.each(['constructor', '__proto__', 'missing'])('throws for the missing key %s', key => {
     expect(() => getDataValue(config, key)).toThrow(/not found in ConfigMap/)
   })
 
@@ -203,7 +203,7 @@ describe('finalizers', () => {
     expect(findKnownFinalizer(name)?.owner).toMatch(owner)
   })
 
-  it.each(['constructor', 'example.com/own'])('does not recognize %s', name => {
+  it.each(['constructor', 'example.com/custom'])('does not recognize %s', name => {
     expect(findKnownFinalizer(name)).toBeNull()
   })
 

@@ -69,11 +69,11 @@ function getConnectionStatus(
 
 function toCertificateItems(
   certificate: Uint8Array | string | null,
-  usage: ClusterCertificate['location'],
+  location: ClusterCertificate['location'],
   name: string,
 ): readonly ClusterCertificate[] {
   const parsed = certificate === null ? null : readCertificate(certificate)
-  return parsed === null ? [] : [{ location: usage, ref: null, name, ...parsed }]
+  return parsed === null ? [] : [{ location, ref: null, name, ...parsed }]
 }
 
 /** Parses the first certificate in PEM text or DER bytes. Returns null if it is invalid. */

@@ -81,13 +81,13 @@ export class ServerHealth {
   async #fetchReport(path: HealthReport['path']): Promise<HealthReport> {
     const checkedAt = this.#clock.now()
     try {
-      const text = await this.#read(`${path}`, 'text/plain', { verbose: true })
+      const text = await this.#read(path, 'text/plain', { verbose: true })
       return { path, state: 'good', checks: parseHealthChecks(text), error: null, checkedAt }
     } catch (error) {
       const { body } = toAppError(error)
-      const failed = parseHealthChecks((body.causes ?? []).join('\n'))
+      const checks = parseHealthChecks((body.causes ?? []).join('\n'))
       const hasResponse = body.kind === 'serverFault' && body.status !== undefined
-      return { path, state: hasResponse ? 'bad' : 'unreadable', checks: failed, error: body, checkedAt }
+      return { path, state: hasResponse ? 'bad' : 'unreadable', checks, error: body, checkedAt }
     }
   }
 

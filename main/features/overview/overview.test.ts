@@ -264,7 +264,7 @@ test('reports node status, roles and pressure as kubectl prints them', () => {
     node('b', 'Unknown', {}, [{ type: 'MemoryPressure', status: 'True' }]),
     node('e', 'True', {}, [{ type: 'DiskPressure', status: 'True' }]),
     node('c', 'True', { spec: { unschedulable: true } }),
-    { metadata: { name: 'd' }, status: 'odd' } as unknown as KubeObject,
+    { metadata: { name: 'd' }, status: 'malformed' } as unknown as KubeObject,
   ])
   const { nodes } = nextValue()
   expect(nodes.statuses.map(({ state, count, tone }) => [state, count, tone])).toEqual([
@@ -322,7 +322,7 @@ test('reports each health check and unreadable CA bundles, and releases its watc
   const stream = handlers['overview.controlPlane']({ context: 'test' }, () => undefined)
   watches.emitObjects('apiservices', [
     { metadata: { name: 'v1.' } } as KubeObject,
-    { metadata: { name: 'odd' }, spec: 'x' } as unknown as KubeObject,
+    { metadata: { name: 'malformed' }, spec: 'x' } as unknown as KubeObject,
     { metadata: { name: 'v1beta1.metrics.k8s.io' }, spec: { caBundle: 'eA==' } } as unknown as KubeObject,
   ])
   await new Promise(resolve => setTimeout(resolve, 5))

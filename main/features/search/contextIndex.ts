@@ -18,7 +18,7 @@ interface Refresh {
   readonly controller: AbortController
   readonly pending: Set<ResourceInfo>
   readonly skipped: SkippedResource[]
-  objects: number
+  objectCount: number
 }
 
 /** The names and labels of the objects in one context. */
@@ -68,7 +68,7 @@ export class ContextIndex {
     )
     const { context, snapshotError } = this.api.session.state.get()
     if (snapshotError) skipped.push({ context, resource: '*', code: 'failed', reason: snapshotError.message })
-    const refresh = { controller: new AbortController(), pending: new Set(kinds), skipped, objects: 0 }
+    const refresh = { controller: new AbortController(), pending: new Set(kinds), skipped, objectCount: 0 }
     this.#refresh = refresh
     void mapConcurrent(kinds, maxParallelLists, info => this.#load(info, refresh))
   }
@@ -129,12 +129,12 @@ export class ContextIndex {
     groups: EntryGroup[],
     refresh: Refresh,
   ): Promise<SkipReason | null> {
-    if (refresh.objects > maxIndexedObjects) return overLimitReason
+    if (refresh.objectCount > maxIndexedObjects) return overLimitReason
     const releases = new Set<string>()
     try {
       for await (const entries of listMetadata(this.api, info, namespace, refresh.controller.signal)) {
-        refresh.objects += entries.length
-        if (refresh.objects > maxIndexedObjects) return overLimitReason
+        refresh.objectCount += entries.length
+        if (refresh.objectCount > maxIndexedObjects) return overLimitReason
         groups.push(...groupEntries(info, entries, releases))
         this.#onChange()
       }

@@ -19,6 +19,7 @@ export interface MetadataPage {
 }
 
 const magic = 'k8s\0'
+const fields = { raw: 2, metadata: 1, items: 2, continue: 3, name: 1, namespace: 3, labels: 11 }
 
 export function isProtobuf(body: Buffer): boolean {
   return body.toString('latin1', 0, magic.length) === magic
@@ -26,8 +27,8 @@ export function isProtobuf(body: Buffer): boolean {
 
 /** Entries are decoded while they are iterated. @throws AppError for a malformed message */
 export function decodeMetadataList(body: Buffer): MetadataPage {
-  const list = (): Message => new Message(body, magic.length, body.length).find(2)
-  return { entries: decodeEntries(list()), continue: list().find(1).find(3).text() }
+  const list = (): Message => new Message(body, magic.length, body.length).find(fields.raw)
+  return { entries: decodeEntries(list()), continue: list().find(fields.metadata).find(fields.continue).text() }
 }
 
 function* decodeEntries(list: Message): Generator<ObjectEntry> {
@@ -36,15 +37,15 @@ function* decodeEntries(list: Message): Generator<ObjectEntry> {
   const labelSets = new Map<string, ObjectEntry['labels']>()
   const intern = (text: string): string => strings.get(text) ?? strings.set(text, text).get(text) ?? text
   for (let item = list.next(); item !== null; item = list.next()) {
-    if (item.field !== 2) continue
-    const metadata = item.find(1)
+    if (item.field !== fields.items) continue
+    const metadata = item.find(fields.metadata)
     const pairs: Message[] = []
     let name = ''
     let namespace = ''
     for (let part = metadata.next(); part !== null; part = metadata.next()) {
-      if (part.field === 1) name = part.text()
-      else if (part.field === 3) namespace = part.text()
-      else if (part.field === 11) pairs.push(part)
+      if (part.field === fields.name) name = part.text()
+      else if (part.field === fields.namespace) namespace = part.text()
+      else if (part.field === fields.labels) pairs.push(part)
     }
     const labelText = pairs[0]?.rawTextUntil(pairs.at(-1)) ?? ''
     const labels =

@@ -59,7 +59,7 @@ function setup(lists: Record<string, List>, resources = [...builtIn, createResou
       await expect.poll(() => values.at(-1)?.pending, { interval: 5, timeout: 20_000 }).toBe(pending)
       return values.at(-1) as SearchResults
     }
-    return { stream, values, until: waitForPending }
+    return { stream, values, waitForPending }
   }
   return { open, requests, load, state, idleTimers }
 }
@@ -93,7 +93,7 @@ describe('matching', () => {
     ['app!=web lab', ['Pod my-web']],
     ['site', ['Helm release site', 'Secret sh.helm.release.v1.site.v1', 'Secret sh.helm.release.v1.site.v2']],
   ])('finds %s', async (text, expected) => {
-    expect(names(await setup(shop).open(text).until(0))).toEqual(expected)
+    expect(names(await setup(shop).open(text).waitForPending(0))).toEqual(expected)
   })
 
   it.each(['app in (a', '=web', 'a=b=c', 'a b c d e f g h i'])('rejects %s', text => {
@@ -102,7 +102,7 @@ describe('matching', () => {
 
   it('keeps the best matches when there are more than the limit', async () => {
     const pods = Array.from({ length: 500 }, (_, index) => object(`web-${499 - index}`))
-    const results = await setup({ pods }).open('web', 2).until(0)
+    const results = await setup({ pods }).open('web', 2).waitForPending(0)
     expect([results.total, ...names(results)]).toEqual([500, 'Pod web-0', 'Pod web-1'])
   })
 })
@@ -110,7 +110,7 @@ describe('matching', () => {
 describe('the index', () => {
   it('sends no requests until the query is valid, then reuses the index', async () => {
     const { open, requests } = setup(shop)
-    const { stream, until: waitForPending, values } = open(' ')
+    const { stream, waitForPending, values } = open(' ')
     await waitForPending(0)
     stream.update('app in (')
     await expect.poll(() => values.at(-1)?.error).toMatch(/^Invalid label selector/)
@@ -136,7 +136,7 @@ describe('the index', () => {
       Object.fromEntries(kinds.map(kind => [kind.resource, neverResolves])),
       kinds,
     )
-    const { stream, until: waitForPending } = open('web')
+    const { stream, waitForPending } = open('web')
     await waitForPending(40)
     stream.close()
     expect(load.peak).toBe(6)
@@ -147,35 +147,35 @@ describe('the index', () => {
     expect(
       await setup({ ...shop, pods: neverResolves })
         .open('web')
-        .until(1),
+        .waitForPending(1),
     ).toMatchObject({ isBestFinal: true })
     expect(
       await setup({ ...shop, deployments: neverResolves })
         .open('web')
-        .until(1),
+        .waitForPending(1),
     ).toMatchObject({ isBestFinal: false })
     expect(
       await setup({ ...shop, pods: neverResolves })
         .open('we')
-        .until(1),
+        .waitForPending(1),
     ).toMatchObject({ isBestFinal: false })
   })
 
   it.each([
     ['nothing happens', 1],
-    ['it is idle', 0],
+    ['the idle timeout expires', 0],
     ['the context closes', 0],
   ])('when %s between searches, the second starts with %i cached objects', async (event, cached) => {
     const lists: Record<string, List> = { pods: [object('web')] }
     const { open, state, idleTimers } = setup(lists)
     const first = open('web')
-    await first.until(0)
+    await first.waitForPending(0)
     first.stream.close()
-    if (event === 'it is idle') for (const run of idleTimers) run()
+    if (event === 'the idle timeout expires') for (const run of idleTimers) run()
     if (event === 'the context closes')
       for (const phase of ['closed', 'ready'] as const) state.set({ ...state.get(), phase })
     lists.pods = neverResolves
-    expect(await open('web').until(1)).toMatchObject({ total: cached, isBestFinal: false })
+    expect(await open('web').waitForPending(1)).toMatchObject({ total: cached, isBestFinal: false })
   })
 
   it('reports the kinds that failed or exceed the size limit', async () => {
@@ -186,7 +186,7 @@ describe('the index', () => {
         setTimeout(resolve, 50, new Array(maxIndexedObjects).fill({ metadata: { name: 'p' } })),
       ),
     })
-    const { skipped, total } = await open('web').until(0)
+    const { skipped, total } = await open('web').waitForPending(0)
     expect(total).toBe(1)
     expect(skipped).toMatchObject([
       { resource: 'deployments.apps', code: 'failed', reason: 'conversion failed' },

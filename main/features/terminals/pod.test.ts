@@ -15,7 +15,7 @@ function pod(overrides: { annotations?: object; spec?: object; status?: object }
     status: overrides.status ?? {},
   }
   const parsed = parsePod({ ...value, spec: { initContainers: [{ name: 'i' }], ...value.spec } })
-  if (parsed === null) throw new Error('no pod')
+  if (parsed === null) throw new Error('invalid Pod fixture')
   return parsed
 }
 

@@ -29,7 +29,7 @@ describe.skipIf(process.platform === 'win32')('shell launcher', () => {
 
   it('prints no marker without a TTY', () => {
     const [, ...args] = getShellCommands(false, false)[0] ?? []
-    expect(spawnSync('/bin/sh', args, { input: 'echo only\n' }).stdout.toString()).toBe('only\n')
+    expect(spawnSync('/bin/sh', args, { input: 'echo hello\n' }).stdout.toString()).toBe('hello\n')
   })
 })
 

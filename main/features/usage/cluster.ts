@@ -86,14 +86,14 @@ function hasIncompleteResources({ missing }: PodResources): boolean {
 
 function buildNamespaceUsage(
   totalsByNamespace: ReadonlyMap<string, UsageTotals>,
-  quotas: readonly { readonly namespace: string; readonly lines: readonly QuotaEntry[] }[],
+  quotas: readonly { readonly namespace: string; readonly entries: readonly QuotaEntry[] }[],
 ): readonly NamespaceUsage[] {
   const quotasByNamespace = Map.groupBy(quotas, ({ namespace }) => namespace)
   const names = [...new Set([...totalsByNamespace.keys(), ...quotasByNamespace.keys()])].sort()
   return names.map(name => {
     const { requests, limits, used, pods, incomplete } = totalsByNamespace.get(name) ?? createEmptyTotals()
-    const lines = quotasByNamespace.get(name)?.flatMap(({ lines }) => lines) ?? []
-    return { name, pods, incomplete, quotas: lines, ...toUsageValues(used, requests, limits) }
+    const entries = quotasByNamespace.get(name)?.flatMap(quota => quota.entries) ?? []
+    return { name, pods, incomplete, quotas: entries, ...toUsageValues(used, requests, limits) }
   })
 }
 

@@ -82,7 +82,7 @@ const subscribe = (
   scopes: readonly { readonly kind: 'pods' | 'nodes'; readonly namespace: string }[] = allPods,
 ) => feed.subscribe(scopes, () => undefined)
 
-test('shares one poll among subscribers and stops without any', async () => {
+test('shares one poll among subscribers and stops after the last one closes', async () => {
   await clock.advance(60_000)
   expect(requestedPaths).toHaveLength(0)
   const subscriptions = [subscribe(), subscribe(), subscribe([{ kind: 'pods', namespace: 'shop' }])]
@@ -129,13 +129,13 @@ test('keeps the last values and their time when the server fails', async () => {
   await clock.advance(100)
   const { sampledAt } = subscription.state()
   respond = () => {
-    throw new AppError({ kind: 'serverFault', message: 'it is down' })
+    throw new AppError({ kind: 'serverFault', message: 'service unavailable' })
   }
   await clock.advance(40_000)
   expect(subscription.state()).toMatchObject({
     state: 'failing',
     sampledAt,
-    error: { message: 'it is down' },
+    error: { message: 'service unavailable' },
   })
   expect(feed.pods.items.get('shop/web')?.latest.cpu).toBe(10)
 })
@@ -143,36 +143,36 @@ test('keeps the last values and their time when the server fails', async () => {
 test('falls back to allowed namespaces if the cluster-wide list is forbidden', async () => {
   respond = path => {
     if (path.includes('/namespaces/')) return { items: [podMetrics('shop', 'web', '10m')] }
-    throw new AppError({ kind: 'denied', message: 'you may not' })
+    throw new AppError({ kind: 'denied', message: 'forbidden' })
   }
   const subscription = subscribe()
   await clock.advance(16_000)
   expect(subscription.state()).toMatchObject({
     state: 'live',
     namespaces: ['shop'],
-    error: { message: 'you may not' },
+    error: { message: 'forbidden' },
   })
   expect(feed.pods.items.has('shop/web')).toBe(true)
 })
 
 test('tries a forbidden fallback namespace only once per poll', async () => {
   respond = () => {
-    throw new AppError({ kind: 'denied', message: 'you may not' })
+    throw new AppError({ kind: 'denied', message: 'forbidden' })
   }
   const subscription = subscribe()
   await clock.advance(100)
   expect(requestedPaths).toHaveLength(2)
-  expect(subscription.state()).toMatchObject({ state: 'denied', error: { message: 'you may not' } })
+  expect(subscription.state()).toMatchObject({ state: 'denied', error: { message: 'forbidden' } })
   await clock.advance(30_000)
   expect(requestedPaths).toHaveLength(6)
   respond = path => {
     if (path.includes('/namespaces/')) return { items: [podMetrics('shop', 'web', '10m')] }
-    throw new AppError({ kind: 'denied', message: 'you may not' })
+    throw new AppError({ kind: 'denied', message: 'forbidden' })
   }
   await clock.advance(15_000)
   expect(subscription.state()).toMatchObject({ state: 'live', namespaces: ['shop'] })
   respond = () => {
-    throw new AppError({ kind: 'denied', message: 'not any more' })
+    throw new AppError({ kind: 'denied', message: 'access revoked' })
   }
   const before = requestedPaths.length
   await clock.advance(15_000)
@@ -190,12 +190,12 @@ test('reports and rethrows internal errors, then polls again', async () => {
   process.on('unhandledRejection', onRejection)
   try {
     respond = () => {
-      throw new TypeError('a mistake')
+      throw new TypeError('unexpected error')
     }
     const subscription = subscribe()
     await clock.advance(100)
     expect(subscription.state()).toMatchObject({ state: 'failing', error: { kind: 'internal' } })
-    expect(thrown).toEqual([new TypeError('a mistake')])
+    expect(thrown).toEqual([new TypeError('unexpected error')])
     respond = () => ({ items: [podMetrics('shop', 'web', '10m')] })
     await clock.advance(16_000)
     expect(subscription.state()).toMatchObject({ state: 'live', error: null })

@@ -109,7 +109,7 @@ export class MetricsFeed {
 
   /** A cluster-wide Pod scope covers every namespace, so those need no separate request. */
   #getCoveringEntry(entry: ScopeEntry): ScopeEntry {
-    const allPods = this.#entries.get('pods ')
+    const allPods = this.#entries.get('pods/')
     const isCovered =
       entry.scope.kind === 'pods' &&
       allPods !== undefined &&
@@ -120,7 +120,7 @@ export class MetricsFeed {
   }
 
   #retain(scope: Scope): ScopeEntry {
-    const key = `${scope.kind} ${scope.namespace}`
+    const key = `${scope.kind}/${scope.namespace}`
     const entry = this.#entries.get(key) ?? {
       scope,
       subscribers: 0,
@@ -256,12 +256,12 @@ export class MetricsFeed {
       signal: this.#abortController.signal,
     })
     const body = (await response.json()) as { readonly items?: unknown } | null
-    const items = kind === 'pods' ? this.pods : this.nodes
+    const store = kind === 'pods' ? this.pods : this.nodes
     for (const item of Array.isArray(body?.items) ? body.items : []) {
-      items.record(tick, item)
+      store.record(tick, item)
       if (this.#slicer.shouldYield()) await this.#slicer.pause()
     }
-    items.prune(namespace)
+    store.prune(namespace)
   }
 
   #notify(): void {

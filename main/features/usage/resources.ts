@@ -41,7 +41,7 @@ export interface NodeResources {
 
 export interface QuotaResources {
   readonly namespace: string
-  readonly lines: readonly QuotaEntry[]
+  readonly entries: readonly QuotaEntry[]
 }
 
 type PodObject = Parameters<typeof sumPodResources>[0]
@@ -150,7 +150,7 @@ function readQuota({ namespace, name, object }: ReceivedItem): QuotaResources | 
       { quota: name, resource, hard: hardLimit, used: read(at(object, 'status', 'used', resource)) ?? 0 },
     ]
   })
-  return entries.length === 0 ? null : { namespace, lines: entries }
+  return entries.length === 0 ? null : { namespace, entries }
 }
 
 // Store factories are defined once here, because consumers share a watch only if they use the same factory.

@@ -4,7 +4,7 @@ import { describeActiveWork } from './activeWork.ts'
 
 const target = { context: 'config#prod', namespace: 'shop', pod: 'web-0' }
 const run = { ...target, title: 'Drain node-1' }
-const transfer = { ...target, direction: 'fromContainer', source: '/var/dump' }
+const transfer = { ...target, direction: 'fromContainer', source: '/var/log' }
 const terminal = { ...target, kind: 'shell', node: 'node-1' }
 const forward = {
   ...target,
@@ -30,8 +30,8 @@ it('lists each active item with its context', () => {
     }),
   ).toEqual([
     'Change: Drain node-1 (prod)',
-    'Download from shop/web-0: /var/dump (prod)',
-    'Upload to shop/web-0: /var/dump (prod)',
+    'Download from shop/web-0: /var/log (prod)',
+    'Upload to shop/web-0: /var/log (prod)',
     'Terminal in shop/web-0 (prod)',
     'Terminal on Node node-1 (prod)',
     'Port forward 8080 to Service shop/web (prod)',

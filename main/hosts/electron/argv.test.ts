@@ -2,10 +2,10 @@ import { expect, it } from 'vitest'
 import { parseLaunchArgs, parseLaunchTargets } from './argv.ts'
 
 it('separates links from paths and resolves relative paths', () => {
-  const args = ['dump.yaml', '/tmp/config', 'gatehouse://c/prod', '../up', 'file:///tmp/with%20space.yaml']
-  expect(parseLaunchArgs(args, '/home/ada/here')).toEqual({
+  const args = ['pods.yaml', '/tmp/config', 'gatehouse://c/prod', '../manifests', 'file:///tmp/with%20space.yaml']
+  expect(parseLaunchArgs(args, '/home/ada/project')).toEqual({
     links: ['gatehouse://c/prod'],
-    paths: ['/home/ada/here/dump.yaml', '/tmp/config', '/home/ada/up', '/tmp/with space.yaml'],
+    paths: ['/home/ada/project/pods.yaml', '/tmp/config', '/home/ada/manifests', '/tmp/with space.yaml'],
   })
 })
 
@@ -35,7 +35,7 @@ it.each([null, 'x', [], {}, { links: ['a'] }, { links: 'a', paths: [] }, { links
 )
 
 it('accepts only absolute paths from a second instance', () => {
-  expect(parseLaunchTargets({ links: ['gatehouse://'], paths: ['/a', 'b'], more: 1 })).toEqual({
+  expect(parseLaunchTargets({ links: ['gatehouse://'], paths: ['/a', 'b'], extra: 1 })).toEqual({
     links: ['gatehouse://'],
     paths: ['/a'],
   })

@@ -23,7 +23,7 @@ describe('detects a kubeconfig', () => {
     ['after a document separator', `---\n${config}`],
     ['without kind and version', config.replace('kind: Config\n', '').replace('apiVersion: v1\n', '')],
     ['with quoted keys', '"kind": "Config"\n"apiVersion": \'v1\'\n'],
-    ['with a trailing comment', 'kind: Config # ours\n'],
+    ['with a trailing comment', 'kind: Config # comment\n'],
     ['as JSON', JSON.stringify({ kind: 'Config', apiVersion: 'v1', clusters: [{ kind: 'x' }] }, null, 2)],
     ['as JSON without a kind', JSON.stringify({ clusters: [{ name: 'a' }], users: [], contexts: [] })],
     [

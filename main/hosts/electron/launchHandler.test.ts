@@ -8,11 +8,11 @@ import type { NewRequest } from './requests.ts'
 
 let folder: string
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'handover-'))
+  folder = await mkdtemp(join(tmpdir(), 'gatehouse-launch-'))
   await writeFile(join(folder, 'config'), 'kind: Config\napiVersion: v1\n')
   await writeFile(join(folder, 'a.yaml'), 'kind: Pod\napiVersion: v1\n')
   await writeFile(join(folder, 'b.yaml'), 'kind: Node\napiVersion: v1\n')
-  await mkdir(join(folder, 'dump'))
+  await mkdir(join(folder, 'snapshot'))
 })
 afterAll(() => rm(folder, { recursive: true }))
 
@@ -44,7 +44,7 @@ it('batches files into one request per file type', async () => {
   const { requests, errors } = await launch(
     { paths: ['a.yaml'] },
     { paths: ['config'] },
-    { paths: ['b.yaml', 'dump'] },
+    { paths: ['b.yaml', 'snapshot'] },
   )
   expect(errors).toEqual([])
   expect(requests).toEqual([
@@ -52,7 +52,7 @@ it('batches files into one request per file type', async () => {
     {
       type: 'files',
       contentType: 'objects',
-      paths: ['a.yaml', 'b.yaml', 'dump'].map(name => join(folder, name)),
+      paths: ['a.yaml', 'b.yaml', 'snapshot'].map(name => join(folder, name)),
     },
   ])
 })
@@ -63,14 +63,14 @@ it('deduplicates paths', async () => {
 })
 
 it('reports a missing file and opens the rest', async () => {
-  const { requests, errors } = await launch({ paths: ['none.yaml', 'a.yaml'] })
+  const { requests, errors } = await launch({ paths: ['missing.yaml', 'a.yaml'] })
   expect(requests).toHaveLength(1)
-  expect(errors).toEqual([`Cannot open “${join(folder, 'none.yaml')}”: file not found.`])
+  expect(errors).toEqual([`Cannot open “${join(folder, 'missing.yaml')}”: file not found.`])
 })
 
 it.each([
   ['links', { links: Array.from({ length: 50 }, (_, index) => `gatehouse://evil/${index}`) }],
-  ['files', { paths: Array.from({ length: 50 }, (_, index) => `none-${index}`) }],
+  ['files', { paths: Array.from({ length: 50 }, (_, index) => `missing-${index}`) }],
 ])('reports 50 invalid %s in one error', async (_name, targets) => {
   const { errors } = await launch(targets)
   expect(errors).toHaveLength(1)

@@ -39,8 +39,8 @@ export class LaunchHandler {
   }
 
   #openLink(link: string): void {
-    const address = addressOfLink(link)
-    if (address !== null) this.#options.onRequest({ type: 'link', route: address })
+    const route = addressOfLink(link)
+    if (route !== null) this.#options.onRequest({ type: 'link', route })
     else this.#pendingErrors.push(`“${excerpt(link, 200)}” is not a valid Gatehouse link.`)
   }
 

@@ -9,7 +9,7 @@ it.each([
   ['https://gatehouse/', false],
   ['file:///index.html', false],
   ['about:blank', false],
-])('treats %s as an app URL: %s', (url, expected) => {
+])('isAppUrl(%s) returns %s', (url, expected) => {
   expect(isAppUrl(url)).toBe(expected)
 })
 
@@ -24,7 +24,7 @@ describe('blocks external resources', () => {
     ['file:///etc/passwd', false],
     ['app://evil/index.html', false],
     ['devtools://devtools/bundled/inspector.html', false],
-  ])('%s: %s', (url, expected) => expect(canLoadUrl(url, false)).toBe(expected))
+  ])('canLoadUrl(%s) returns %s', (url, expected) => expect(canLoadUrl(url, false)).toBe(expected))
 
   it('allows devtools URLs when developer tools are enabled', () => {
     expect(canLoadUrl('devtools://devtools/bundled/inspector.html', true)).toBe(true)

@@ -19,11 +19,11 @@ it.each([
   ['app://gatehouse/', 200],
   ['app://gatehouse/index.html?x=1', 200],
   ['app://gatehouse/app.js', 200],
-  ['app://gatehouse/none.js', 404],
+  ['app://gatehouse/missing.js', 404],
   ['app://gatehouse/../../etc/passwd', 404],
   ['app://gatehouse/%2e%2e/%2e%2e/etc/passwd', 404],
   ['app://gatehouse/..%2f..%2fetc%2fpasswd', 404],
-  ['app://elsewhere/index.html', 404],
+  ['app://other-host/index.html', 404],
 ])('responds to %s with %i', async (url, status) => expect(await fetchStatus(url)).toBe(status))
 
 it('rejects POST requests', async () => {

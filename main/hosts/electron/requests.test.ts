@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { RequestQueue } from './requests.ts'
 
-const link = (address: string) => ({ type: 'link', route: address }) as const
+const link = (route: string) => ({ type: 'link', route }) as const
 
 it('keeps requests in order until they are acknowledged', () => {
   const queue = new RequestQueue()

@@ -10,8 +10,8 @@ it.each([
   ['#/c/%2Fhome%2Fada%2Fconfig%23dev', dev],
   ['#/c/staging', home],
   ['#/settings', home],
-])('routes the link %s', (address, window) => {
-  expect(findTargetWindow({ type: 'link', route: address }, [home, prod, dev])).toBe(window)
+])('routes the link %s', (route, window) => {
+  expect(findTargetWindow({ type: 'link', route }, [home, prod, dev])).toBe(window)
 })
 
 it('routes commands and files to the front window, if there is one', () => {

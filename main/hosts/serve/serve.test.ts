@@ -16,7 +16,7 @@ beforeAll(async () => {
   rendererDir = await mkdtemp(join(tmpdir(), 'page-'))
   await writeFile(join(rendererDir, 'index.html'), html)
   await writeFile(join(rendererDir, 'app.js'), 'export {}')
-  await writeFile(join(rendererDir, 'secret.key'), 'no kind of ours')
+  await writeFile(join(rendererDir, 'secret.key'), 'unsupported file type')
   host = await start()
 })
 afterAll(async () => {
@@ -87,7 +87,7 @@ describe('static files', () => {
     '/a%00.js',
     '/%',
     '/secret.key',
-    '/none.js',
+    '/missing.js',
     '/..\\x.js',
   ])('returns 404 for %s', async path => {
     expect((await get(path)).status).toBe(404)
@@ -176,8 +176,8 @@ describe('WebSocket', () => {
     ['a non-string token', { token: ['x'] }],
     ['a session key of __proto__', { session: '__proto__' }],
     ['a protocol message before authentication', { type: 'cancel', id: 1 }],
-  ])('closes for %s', async (_name, first) => {
-    expect(await dial(host, first)).toBe('closed 4401')
+  ])('closes for %s', async (_name, message) => {
+    expect(await dial(host, message)).toBe('closed 4401')
   })
 
   it('closes if the first message is oversized or malformed', async () => {

@@ -4,10 +4,10 @@ export class WindowIndexes {
    * Each slot keeps the ID of the last tab that used it, so a reloaded tab gets the same index. Connections
    * are counted because the new one can open before the old one closes.
    */
-  readonly #slots: { readonly page: string; connections: number }[] = []
+  readonly #slots: { readonly pageId: string; connections: number }[] = []
 
   claim(pageId: string): { readonly index: number; release(): void } {
-    const slot = this.#slots.find(candidate => candidate.page === pageId) ?? { page: pageId, connections: 0 }
+    const slot = this.#slots.find(candidate => candidate.pageId === pageId) ?? { pageId, connections: 0 }
     if (!this.#slots.includes(slot)) {
       const free = this.#slots.findIndex(({ connections }) => connections === 0)
       this.#slots[free < 0 ? this.#slots.length : free] = slot

@@ -53,7 +53,7 @@ export function startSampleActivity(
     })
   const rollout = new RollingUpdate(store, isManaged)
   every(10 * second, now => renewNodeLeases(store, now))
-  every(15 * second, now => updateAutoscalerMetrics(store, now, random))
+  every(15 * second, () => updateAutoscalerMetrics(store, random))
   every(15 * second, now => updateMetrics(store, now))
   every(45 * second, now => recordCrash(store, now))
   const stepRollout = (): void => {

@@ -24,7 +24,7 @@ export function renewNodeLeases(store: SnapshotStore, now: number): void {
 }
 
 /** Varies the CPU utilization reported by the `web` autoscaler. */
-export function updateAutoscalerMetrics(store: SnapshotStore, _now: number, random: () => number): void {
+export function updateAutoscalerMetrics(store: SnapshotStore, random: () => number): void {
   const autoscaler = store.get(kinds.HorizontalPodAutoscaler, 'shop', 'web')
   if (autoscaler === null) return
   const utilization = 48 + Math.round(random() * 20)

@@ -55,10 +55,10 @@ function getRun(pod: KubeObject, container: string, isPrevious: boolean): Contai
   const current = state.running ?? state.terminated ?? last
   const selected = isPrevious ? last : current
   const fields = isMapping(selected) ? selected : {}
-  const begin = Date.parse(String(fields.startedAt ?? pod.metadata.creationTimestamp ?? '')) || 0
+  const start = Date.parse(String(fields.startedAt ?? pod.metadata.creationTimestamp ?? '')) || 0
   const end = Date.parse(String(fields.finishedAt ?? '')) || null
   const hasFailed = Number(fields.exitCode ?? 0) !== 0
-  return { seed: `${pod.metadata.uid}/${container}/${begin}`, start: begin, end, hasFailed }
+  return { seed: `${pod.metadata.uid}/${container}/${start}`, start, end, hasFailed }
 }
 
 /** Returns the lines in the time range [from, until). */

@@ -88,8 +88,8 @@ export class RollingUpdate {
     if (replicaSet === null) return
     const pod = makeReplica(this.#builder, replicaSet, this.#workload, index, now)
     this.#store.put(kinds.Pod, pod)
-    const [old] = this.#list('Pod').filter(({ metadata }) => metadata.labels?.['pod-template-hash'] !== hash)
-    if (old !== undefined) this.#store.remove(kinds.Pod, namespace, old.metadata.name)
+    const [oldPod] = this.#list('Pod').filter(({ metadata }) => metadata.labels?.['pod-template-hash'] !== hash)
+    if (oldPod !== undefined) this.#store.remove(kinds.Pod, namespace, oldPod.metadata.name)
     this.#updateEndpoints()
     this.#recordEvent(
       pod,

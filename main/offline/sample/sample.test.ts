@@ -121,7 +121,7 @@ interface Hook {
 const hooks = objects
   .filter(({ kind }) => kind.endsWith('WebhookConfiguration'))
   .flatMap(({ webhooks }) => webhooks as readonly Hook[])
-const hook = (name: string): Hook => hooks.find(match => match.name.startsWith(name)) as Hook
+const hook = (name: string): Hook => hooks.find(webhook => webhook.name.startsWith(name)) as Hook
 const parseBundle = ({ clientConfig }: Hook) =>
   new X509Certificate(Buffer.from(clientConfig.caBundle ?? '', 'base64'))
 const daysLeft = (bundle: X509Certificate): number => (Date.parse(bundle.validTo) - now) / days
@@ -164,7 +164,7 @@ describe('sample webhooks', () => {
   })
 
   it('have serving certificates with the right host name, signed by their CA', () => {
-    for (const [name, namespace, match] of [
+    for (const [name, namespace, webhook] of [
       ['policy-guard', 'platform', hook('images.guard')],
       ['cert-manager-webhook', 'cert-manager', hook('webhook.cert-manager')],
     ] as const) {
@@ -173,7 +173,7 @@ describe('sample webhooks', () => {
         Buffer.from((required(secret).data as Readonly<Record<string, string>>)['tls.crt'] ?? '', 'base64'),
       )
       expect(serving.checkHost(`${name}.${namespace}.svc`)).toBe(`${name}.${namespace}.svc`)
-      expect(serving.verify(parseBundle(match).publicKey)).toBe(true)
+      expect(serving.verify(parseBundle(webhook).publicKey)).toBe(true)
     }
   })
 })
@@ -242,8 +242,8 @@ describe('sample policies', () => {
 it('creates a self-signed CA that expires after 2050', () => {
   const parsed = new X509Certificate(
     createCertificate({
-      name: 'Far CA',
-      issuer: 'Far CA',
+      name: 'Long-lived CA',
+      issuer: 'Long-lived CA',
       notBefore: now,
       notAfter: Date.parse('2061-02-03T04:05:06Z'),
     }),

@@ -40,11 +40,11 @@ it.skipIf(process.platform === 'win32')('removes only the socket folders of kill
   await mkdir(join(folder, 'gatehouse-served'))
   await new Promise<void>(resolve => server.listen(join(folder, 'gatehouse-served', 'api.sock'), resolve))
   await mkdir(join(folder, 'gatehouse-empty1'))
-  await mkdir(join(folder, 'gatehouse-foreig'))
-  await writeFile(join(folder, 'gatehouse-foreig', 'notes.txt'), 'mine')
+  await mkdir(join(folder, 'gatehouse-other1'))
+  await writeFile(join(folder, 'gatehouse-other1', 'notes.txt'), 'user data')
   await mkdir(join(folder, 'gatehouse-bundle-aB3dE6'))
-  await writeFile(join(folder, 'gatehouse-afile1'), '')
-  await symlink(join(folder, 'gatehouse-foreig'), join(folder, 'gatehouse-alink1'))
+  await writeFile(join(folder, 'gatehouse-file01'), '')
+  await symlink(join(folder, 'gatehouse-other1'), join(folder, 'gatehouse-link01'))
   const expected = (await readdir(folder)).filter(name => name !== 'gatehouse-aB3dE6')
   const address = await createPrivateAddress(folder)
   await expect.poll(() => existsSync(join(folder, 'gatehouse-aB3dE6'))).toBe(false)
@@ -53,5 +53,5 @@ it.skipIf(process.platform === 'win32')('removes only the socket folders of kill
 })
 
 it('ignores a folder that cannot be listed', async () => {
-  await removeStaleSockets(join(folder, 'none'))
+  await removeStaleSockets(join(folder, 'missing'))
 })

@@ -65,7 +65,7 @@ it('falls back to the temp directory if the socket path is too long', async () =
 })
 
 it('cleans up if the worker fails to start', async () => {
-  await expect(startSample({ folder, workerUrl: new URL('file:///nowhere/worker.js') })).rejects.toThrow()
+  await expect(startSample({ folder, workerUrl: new URL('file:///missing/worker.js') })).rejects.toThrow()
   expect(await readdir(folder)).toEqual([])
 })
 
@@ -93,7 +93,7 @@ it('finds its worker and schemas when bundled', async () => {
     },
   })
   await cp(join(here, '../simulator/schemas'), join(folder, 'out/schemas'), { recursive: true })
-  for (const exitMode of ['stop', 'just end']) {
+  for (const exitMode of ['stop', 'exit without stopping']) {
     const { stdout } = await promisify(execFile)(process.execPath, [join(folder, 'out/entry.js'), exitMode])
     expect(stdout.trim()).toMatch(hasSocketFolder ? /api\.sock$/ : /\\pipe\\gatehouse-/)
     if (hasSocketFolder) expect(existsSync(dirname(stdout.trim())), exitMode).toBe(false)

@@ -4,7 +4,7 @@ import type { SampleWorkerOptions, SnapshotWorkerData, SnapshotWorkerMessage } f
 
 // Serves the sample cluster or one snapshot until the worker is terminated.
 const port = parentPort
-if (port === null) throw new Error('the in-memory server runs in a worker thread')
+if (port === null) throw new Error('the in-memory server must run in a worker thread')
 const postMessage = (message: SnapshotWorkerMessage): void => port.postMessage(message)
 const options = workerData as SnapshotWorkerData
 

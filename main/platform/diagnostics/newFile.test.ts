@@ -16,7 +16,7 @@ it.each([
   ['audit.csv', 'audit-2.csv'],
   ['password', 'password-2'],
 ])('does not overwrite an existing %s', async (name, second) => {
-  const file = { folder: path.join(folder, 'new'), name, description: 'It' }
+  const file = { folder: path.join(folder, 'new'), name, description: 'The file' }
   const first = await writeNewFile({ ...file, content: 'one' })
   await writeNewFile({ ...file, content: 'two' })
   expect((await readdir(path.join(folder, 'new'))).sort()).toEqual([name, second].sort())
@@ -25,13 +25,13 @@ it.each([
 })
 
 it('prevents path traversal and requires an absolute folder', async () => {
-  const written = await writeNewFile({ folder, name: '../../x.csv', content: '', description: 'It' })
+  const written = await writeNewFile({ folder, name: '../../x.csv', content: '', description: 'The file' })
   expect(written).toBe(path.join(folder, 'x.csv'))
   for (const name of ['..', '../..', '.', ''])
-    await expect(writeNewFile({ folder, name, content: '', description: 'It' })).rejects.toThrow(
+    await expect(writeNewFile({ folder, name, content: '', description: 'The file' })).rejects.toThrow(
       /not a valid file name/,
     )
-  await expect(writeNewFile({ folder: 'here', name: 'x', content: '', description: 'It' })).rejects.toThrow(
+  await expect(writeNewFile({ folder: 'relative', name: 'x', content: '', description: 'The file' })).rejects.toThrow(
     /absolute/,
   )
 })

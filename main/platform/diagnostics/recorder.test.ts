@@ -24,7 +24,7 @@ test.each([
   ],
   [target('/version'), 'GET /version'],
   [target('/openapi/v3/apis/apps/v1'), 'GET /openapi'],
-])('%j is %s', (request, operation) => {
+])('describes %j as %s', (request, operation) => {
   expect(describeOperation(request)).toBe(operation)
 })
 
@@ -129,7 +129,7 @@ test.each([
   expect(masked).not.toContain(Buffer.from('long-secret').toString('hex'))
 })
 
-test('ignores empty and short values', () => {
+test('ignores empty and short secrets', () => {
   const secrets = new KnownSecrets()
   secrets.add('', '   ', 'admin')
   expect(secrets.size).toBe(0)

@@ -93,7 +93,7 @@ describe('calls', () => {
   })
 
   it('forwards an AppError, but logs and hides an unexpected error', async () => {
-    const denied = { kind: 'denied', message: 'no' } as const
+    const denied = { kind: 'denied', message: 'forbidden' } as const
     const failing = start({
       'contexts.open': async () => Promise.reject(new AppError(denied)),
       'contexts.close': async () => Promise.reject(new TypeError('secret detail')),
@@ -135,12 +135,12 @@ describe('duplicate IDs', () => {
     await tick()
     send({ type: 'open', id: 5, stream: 'contexts.list', params: {} })
     send({ type: 'ack', id: 5, revision: 1 })
-    sources[0]!.state.value = 'later'
+    sources[0]!.state.value = 'updated'
     sources[0]!.notify()
     await tick()
     expect(replies).toMatchObject([
       { type: 'next', id: 5, value: 0 },
-      { type: 'next', id: 5, value: 'later' },
+      { type: 'next', id: 5, value: 'updated' },
     ])
     expect([sources.length, connection.activeCount, logged.length]).toEqual([1, 1, 1])
   })

@@ -141,7 +141,7 @@ describe.skipIf(process.platform === 'win32')('behind a shim', () => {
 })
 
 test.each([{ env: { PATH: '.' } }, { configuredPath: () => 'opa' }])(
-  'reports a missing program',
+  'reports a missing opa executable',
   async options => {
     expect(await run('', [{}], options)).toMatchObject([{ type: 'unavailable', isOpaMissing: true }])
   },

@@ -38,19 +38,19 @@ function open(text?: string | Buffer) {
 
 test.each<[string, string | Buffer, string]>([
   ['a trailing comma', '{\n  "protectedContexts": ["*"],\n}\n', 'not valid JSON'],
-  ['a comment', `// mine\n${valid}`, 'not valid JSON'],
+  ['a comment', `// comment\n${valid}`, 'not valid JSON'],
   ['a truncated file', valid.slice(0, -3), 'not valid JSON'],
   ['an empty file', '', 'is empty'],
-  ['zero bytes after a crash', Buffer.alloc(64), 'not valid JSON'],
+  ['NUL bytes after a crash', Buffer.alloc(64), 'not valid JSON'],
   ['Windows-1252', Buffer.from(valid, 'latin1'), 'not valid UTF-8'],
   ['a list', '["*"]', 'JSON object'],
   ['null', 'null', 'JSON object'],
   ['one wrong entry', '{"protectedContexts": ["*", 7]}', '"protectedContexts" must be a list of strings'],
-  ['a string for a list', '{"protectedIds": "/a#b"}', '"protectedIds" must be'],
+  ['a string instead of a list', '{"protectedIds": "/a#b"}', '"protectedIds" must be'],
   ['a name as an ID', '{"protectedIds": ["sample", "prod"]}', '"prod" in "protectedIds" is not a context ID'],
   ['an ID with ~', '{"protectedIds": ["~/.kube/config#prod"]}', 'absolute path of a kubeconfig'],
   ['an ID without a name', '{"protectedIds": ["/home/me/.kube/config"]}', 'use "protectedContexts"'],
-  ['null for a list', '{"confirmTyping": null}', '"confirmTyping" must be'],
+  ['null instead of a list', '{"confirmTyping": null}', '"confirmTyping" must be'],
   ['a repeated key', '{"protectedContexts": ["*"], "protectedContexts": []}', 'more than once'],
   [
     'a misspelled key',
@@ -60,7 +60,7 @@ test.each<[string, string | Buffer, string]>([
   ['a key inside a map', '{"namespaces": {"protectedContexts": ["*"]}}', 'is inside "namespaces"'],
   ['a key inside another setting', '{"editor": {"confirmTyping": ["*"]}}', 'Move it to the top level'],
   ['a key in snake case', '{"protected_contexts": ["*"]}', '"protected_contexts" is misspelled'],
-  ['the label as a key', '{"readOnlyContexts": ["*"]}', '"readOnlyContexts" is misspelled'],
+  ['the UI label used as a key', '{"readOnlyContexts": ["*"]}', '"readOnlyContexts" is misspelled'],
   ['entries of a newer version', '{"protectedContexts": [{"pattern": "*"}]}', 'list of strings'],
   ['keys of a newer version', '{"version": 2, "contexts": [{"readOnly": true}]}', '"contexts.readOnly"'],
 ])('blocks writes and leaves the file unchanged for %s', (_name, text, reason) => {
@@ -124,11 +124,11 @@ test('notices a file that breaks and is repaired while it is watched', () => {
 })
 
 test('does not overwrite repaired values with changes that were based on defaults', () => {
-  const settings = open('{"kubeconfigPaths": ["/mine"],}')
+  const settings = open('{"kubeconfigPaths": ["/existing"],}')
   settings.change({ kubeconfigPaths: ['/new'] })
-  writeFileSync(file, '{"kubeconfigPaths": ["/mine"]}')
+  writeFileSync(file, '{"kubeconfigPaths": ["/existing"]}')
   settings.change({ theme: 'dark' })
-  expect(content()).toMatchObject({ kubeconfigPaths: ['/mine'], theme: 'dark' })
+  expect(content()).toMatchObject({ kubeconfigPaths: ['/existing'], theme: 'dark' })
 })
 
 test('does not overwrite a read-only list that was repaired a moment ago', () => {

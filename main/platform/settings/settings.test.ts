@@ -11,7 +11,7 @@ let folder: string
 let file: string
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'settings-'))
-  file = path.join(folder, 'deep', 'settings.json')
+  file = path.join(folder, 'nested', 'settings.json')
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
@@ -52,12 +52,12 @@ test('preserves changes made by another process', () => {
 })
 
 test('reports a failed save and keeps the change in memory', () => {
-  writeFileSync(path.join(folder, 'deep'), 'a file where the folder should be')
+  writeFileSync(path.join(folder, 'nested'), 'a file where the folder should be')
   const settings = open()
   settings.change({ theme: 'dark' })
   expect(settings.problem.get()).toMatchObject({ kind: 'badConfig', reason: 'NotSaved' })
   expect(settings.value.get().theme).toBe('dark')
-  rmSync(path.join(folder, 'deep'))
+  rmSync(path.join(folder, 'nested'))
   settings.change({ density: 'comfortable' })
   expect(content()).toMatchObject({ theme: 'dark', density: 'comfortable' })
   expect(settings.problem.get()).toBeNull()

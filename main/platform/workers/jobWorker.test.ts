@@ -5,8 +5,8 @@ const source = `
   import { serveJobs } from '${new URL('./serveJobs.ts', import.meta.url)}'
   serveJobs(job => {
     if (job === 'exit') process.exit(3)
-    if (job === 'throw') throw new Error('a bug')
-    for (const kept = []; job === 'allocate'; ) kept.push(new Array(100_000).fill(1))
+    if (job === 'throw') throw new Error('job failed')
+    for (const arrays = []; job === 'allocate'; ) arrays.push(new Array(100_000).fill(1))
     while (job === 'spin');
     return job
   })`
@@ -16,10 +16,10 @@ afterEach(() => worker.close())
 
 it.each([
   ['exit', { message: expect.stringContaining('code 3') }],
-  ['throw', { message: 'a bug' }],
+  ['throw', { message: 'job failed' }],
   ['allocate', { body: { reason: 'TooMuch' } }],
   ['spin', { body: { reason: 'TookTooLong' } }],
-])('rejects a job that fails by %s and runs the next one', async (job, error) => {
+])('rejects the failing job %j and runs the next one', async (job, error) => {
   const failed = worker.run(() => job, job === 'spin' ? { timeoutMs: 20 } : {})
   const next = worker.run(() => 'next')
   await expect(failed).rejects.toMatchObject(error)

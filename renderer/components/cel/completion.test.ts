@@ -8,7 +8,7 @@ const sources: CompletionSources = {
   params: {
     root: 'Limit',
     schemas: {
-      Limit: { properties: { spec: { type: 'object', properties: { most: { type: 'integer' } } } } },
+      Limit: { properties: { spec: { type: 'object', properties: { maxReplicas: { type: 'integer' } } } } },
     },
   },
   schema: {
@@ -16,7 +16,7 @@ const sources: CompletionSources = {
     schemas: {
       Pod: {
         properties: {
-          metadata: { allOf: [{ $ref: '#/components/schemas/Meta' }], description: 'about it' },
+          metadata: { allOf: [{ $ref: '#/components/schemas/Meta' }], description: 'Object metadata' },
           spec: { $ref: '#/components/schemas/Spec' },
         },
       },
@@ -62,7 +62,7 @@ describe('CEL completion', () => {
     ['request.userInfo.', ['username', 'groups']],
     ['variables.', ['image']],
     ['params.', ['spec']],
-    ['object.spec.replicas <= params.spec.', ['most']],
+    ['object.spec.replicas <= params.spec.', ['maxReplicas']],
     ['oldObject.spec.', ['containers']],
     ['1 < 2 && ', ['object']],
   ])('after %j, suggests %j', (text, expected) =>

@@ -48,7 +48,7 @@ describe('findExpressions', () => {
     'a: [',
     '- expression: x',
     'spec: &a\n  x: *a',
-    `${'['.repeat(20_000)}`,
+    '['.repeat(20_000),
     '\u0000',
     'spec:\n  expression: 5',
   ])('finds nothing in %j', text => expect(findExpressions(text)).toEqual([]))

@@ -3,12 +3,12 @@ import { compare, diffLines, printYaml } from '#shared/diff/index.ts'
 import { createMergePatch, createUnifiedPatch } from './patch.ts'
 
 const fields = Object.fromEntries(Array.from({ length: 30 }, (_, index) => [`field${index}`, index]))
-const before = { kind: 'Deployment', ...fields, spec: { replicas: 3, list: ['a', 'b'], gone: true } }
+const before = { kind: 'Deployment', ...fields, spec: { replicas: 3, list: ['a', 'b'], oldField: true } }
 const after = {
   kind: 'Deployment',
   ...fields,
   field4: 'x',
-  spec: { replicas: 5, list: ['a', 'c', 'd'], came: 1 },
+  spec: { replicas: 5, list: ['a', 'c', 'd'], newField: 1 },
 }
 
 const toYamlLines = (value: object): readonly string[] =>
@@ -48,7 +48,7 @@ test.each([
 test('creates a merge patch that replaces lists and sets removed fields to null', () => {
   expect(createMergePatch(before, after)).toEqual({
     field4: 'x',
-    spec: { replicas: 5, list: ['a', 'c', 'd'], came: 1, gone: null },
+    spec: { replicas: 5, list: ['a', 'c', 'd'], newField: 1, oldField: null },
   })
   expect(createMergePatch({ a: { b: [1, { c: 2 }] } }, { a: { b: [1, { c: 2 }] } })).toEqual({})
 })

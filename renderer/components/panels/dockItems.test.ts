@@ -11,8 +11,8 @@ const forwards: DockItem = { kind: 'forwards' }
 const terminal = (id: string): DockItem => ({ kind: 'terminal', terminal: id })
 
 it('reuses the tab when the same item is opened again', () => {
-  const items = withItem(withItem(withItem([], logs), forwards), { ...logs, title: 'again' })
-  expect(items).toEqual([{ ...logs, title: 'again' }, forwards])
+  const items = withItem(withItem(withItem([], logs), forwards), { ...logs, title: 'renamed' })
+  expect(items).toEqual([{ ...logs, title: 'renamed' }, forwards])
   expect(withItem(items, { ...logs, context: 'd' })).toHaveLength(3)
 })
 

@@ -7,7 +7,7 @@ import { MetricRenderer } from './MetricRenderer.ts'
 import styles from './VirtualTable.module.css'
 
 /** The DOM structure of a cell. `bracket` is text with a dimmed part in parentheses, like `3 (5m ago)`. */
-type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'bracket' | 'figure' | 'custom'
+type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'bracket' | 'metric' | 'custom'
 
 /**
  * Renders one cell. Nodes are created once per shape and updated in place, and unchanged text is not touched,
@@ -30,7 +30,7 @@ export class CellRenderer {
   readonly #hasSparkline: boolean
 
   constructor(column: DisplayColumn, columnIndex: number) {
-    this.#hasSparkline = column.type === 'figure' && column.hideSparkline !== true
+    this.#hasSparkline = column.type === 'metric' && column.hideSparkline !== true
     const isNumber = column.type === 'cell' && column.isNumber
     this.#baseClass = `${styles.cell} ${styles[column.type]}${isNumber ? ` ${styles.number}` : ''}`
     this.element.setAttribute('role', 'gridcell')
@@ -69,8 +69,8 @@ export class CellRenderer {
         this.#setClass('')
         this.tick(now)
         return
-      case 'figure':
-        this.#setShape('figure')
+      case 'metric':
+        this.#setShape('metric')
         this.#metric?.draw(model.metric)
         return
       case 'custom':
@@ -96,7 +96,7 @@ export class CellRenderer {
     if (this.#shape === 'custom') return
     const isTruncated = this.element.scrollWidth > this.element.clientWidth
     const text =
-      this.#shape === 'figure' ? (this.#metric?.description ?? '') : this.#getTooltipText(isTruncated)
+      this.#shape === 'metric' ? (this.#metric?.description ?? '') : this.#getTooltipText(isTruncated)
     if (text === '') this.element.removeAttribute('title')
     else this.element.title = text
   }
@@ -158,7 +158,7 @@ export class CellRenderer {
         this.#inner.className = styles.dot ?? ''
         return [this.#inner, this.#text]
       }
-      case 'figure':
+      case 'metric':
         this.#metric ??= new MetricRenderer(this.#hasSparkline)
         return [this.#metric.element]
       case 'bracket': {

@@ -34,7 +34,7 @@ export function LocalTable(props: LocalTableProps) {
   const displayColumns = useMemo(
     () => [
       ...getDisplayColumns(columns, { isWide: true, hidden: [], isMerged: false }),
-      ...metricColumns.map((column): DisplayColumn => ({ type: 'figure', hideSparkline: true, ...column })),
+      ...metricColumns.map((column): DisplayColumn => ({ type: 'metric', hideSparkline: true, ...column })),
     ],
     [columns, metricColumns],
   )

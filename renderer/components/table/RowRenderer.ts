@@ -80,7 +80,7 @@ export class RowRenderer {
     const options = this.#options
     if (options === null) return
     for (const [columnIndex, column] of options.columns.entries())
-      if (column.type === 'figure')
+      if (column.type === 'metric')
         this.#cells[columnIndex]?.draw(getCellModel(this.#row, column, options), now)
   }
 

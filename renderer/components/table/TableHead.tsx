@@ -32,7 +32,7 @@ export function TableHead({ columns, sort, onSort, widthOf, onDrag, onResize }: 
         {columns.map((column, index) => {
           const isSorted = sort.column === column.name
           const order = sort.descending ? 'descending' : 'ascending'
-          const isNumber = column.type === 'figure' || (column.type === 'cell' && column.isNumber)
+          const isNumber = column.type === 'metric' || (column.type === 'cell' && column.isNumber)
           return (
             <div
               key={keys[index]}

@@ -26,38 +26,38 @@ const options: RowRenderOptions = { columns: [], contextName: () => 'prod', cont
 
 it.each<[string, DisplayColumn, Cell, object]>([
   [
-    'a known problem is a chip',
+    'shows a failure status as a chip',
     createColumn('Status'),
     'Failed',
     { type: 'chip', text: 'Failed', tone: 'bad' },
   ],
-  ['a row without checked health is never green', createColumn('Status'), 'Running', { type: 'text' }],
-  ['an unknown state is text', createColumn('Status'), 'Odd', { type: 'text', text: 'Odd', isFaint: false }],
-  ['a state in another column is text', createColumn('Reason'), 'Running', { type: 'text', text: 'Running' }],
-  ['a placeholder is dimmed', createColumn('Node'), '<none>', { type: 'text', isFaint: true }],
-  ['a missing cell is empty', createColumn('Node'), null, { type: 'text', text: '' }],
-  ['zero is a value', createColumn('Restarts'), 0, { type: 'text', text: '0' }],
+  ['shows Running as text if health is unknown', createColumn('Status'), 'Running', { type: 'text' }],
+  ['shows an unknown status as text', createColumn('Status'), 'Unrecognized', { type: 'text', text: 'Unrecognized', isFaint: false }],
+  ['shows a status in another column as text', createColumn('Reason'), 'Running', { type: 'text', text: 'Running' }],
+  ['dims a placeholder', createColumn('Node'), '<none>', { type: 'text', isFaint: true }],
+  ['leaves a missing cell empty', createColumn('Node'), null, { type: 'text', text: '' }],
+  ['shows zero as 0', createColumn('Restarts'), 0, { type: 'text', text: '0' }],
   [
-    'a timestamp is shown as an age',
+    'shows a timestamp as an age',
     createColumn('Age', true),
     1000,
     { type: 'age', head: '', tail: '', since: 1000 },
   ],
   [
-    'a parenthesized age is split from its prefix',
+    'splits a parenthesized age from its prefix',
     createColumn('Restarts'),
     { prefix: '3 (', since: 1000, suffix: ' ago)' },
     { type: 'age', head: '3 ', tail: '(', since: 1000, suffix: ' ago)' },
   ],
-  ['hidden characters are shown', createColumn('Node'), 'a\u202Eb', { type: 'text', text: 'a⟨U+202E⟩b' }],
+  ['reveals invisible characters', createColumn('Node'), 'a\u202Eb', { type: 'text', text: 'a⟨U+202E⟩b' }],
   [
-    'the name of a deleting object is marked Terminating',
+    'marks the name of a terminating object',
     { type: 'name', name: 'Name', description: '' },
     null,
     { type: 'name', text: 'web⟨U+202E⟩', isDeleting: true },
   ],
   [
-    'a context has its color',
+    'shows a context with its color',
     { type: 'context', name: 'Context', description: '' },
     null,
     { type: 'context', text: 'prod', color: 3 },
@@ -77,11 +77,11 @@ it('returns an empty cell for a row that has not loaded', () => {
 it('uses renderCell and falls back to the default if it returns undefined', () => {
   const customOptions: RowRenderOptions = {
     ...options,
-    renderCell: (_row, { name }) => (name === 'Own' ? 'mine' : undefined),
+    renderCell: (_row, { name }) => (name === 'Custom' ? 'custom content' : undefined),
   }
-  expect(getCellModel(createRow('x'), createColumn('Own'), customOptions)).toEqual({
+  expect(getCellModel(createRow('x'), createColumn('Custom'), customOptions)).toEqual({
     type: 'custom',
-    node: 'mine',
+    node: 'custom content',
   })
   expect(getCellModel(createRow('x'), createColumn('Other'), customOptions)).toMatchObject({
     type: 'text',

@@ -21,7 +21,7 @@ export type CellModel =
       readonly suffix: string
     }
   /** The metric is undefined if there is no data. */
-  | { readonly type: 'figure'; readonly metric: CellMetric | undefined }
+  | { readonly type: 'metric'; readonly metric: CellMetric | undefined }
   /** Rendered by the caller's `renderCell`. */
   | { readonly type: 'custom'; readonly node: ReactNode }
 
@@ -66,8 +66,8 @@ export function getCellModel(
         text: toDisplayText(options.contextName(row)),
         color: options.contextColor(row),
       }
-    case 'figure':
-      return { type: 'figure', metric: options.metrics?.get(row, column.name) }
+    case 'metric':
+      return { type: 'metric', metric: options.metrics?.get(row, column.name) }
     case 'cell': {
       const tone = column.isHealthColumn ? healthTone(row.health?.state ?? null) : null
       if (tone !== null) return { type: 'chip', text: toDisplayText(getHealthCellText(row, column)), tone }

@@ -67,24 +67,25 @@ describe('getDisplayColumns', () => {
 })
 
 describe('fitWidths', () => {
+  // Each character is 7.2 px wide, and a cell has 18 px of padding.
+  const widthOfChars = (count: number) => Math.ceil(count * 7.2 + 18)
   const displayColumns = getDisplayColumns(columns, options)
-  const name = () => 'c'
+  const getContextName = () => 'c'
 
   it('never shrinks a column', () => {
     const first = fitWidths(
       displayColumns,
       [row('a-rather-long-name', ['shop', '', '1/1', 0])],
-      new Map(),
-      name,
+      new Map(), getContextName,
     )
-    const second = fitWidths(displayColumns, [row('b', ['shop', '', '1/1', 0])], first, name)
+    const second = fitWidths(displayColumns, [row('b', ['shop', '', '1/1', 0])], first, getContextName)
     expect(second).toBe(first)
-    expect(first.get('Name')).toBe(Math.ceil(18 * 7.2 + 18))
+    expect(first.get('Name')).toBe(widthOfChars(18))
   })
 
   it('caps the width', () => {
-    expect(fitWidths(displayColumns, [row('x'.repeat(253), [])], new Map(), name).get('Name')).toBe(
-      Math.ceil(46 * 7.2 + 18),
+    expect(fitWidths(displayColumns, [row('x'.repeat(253), [])], new Map(), getContextName).get('Name')).toBe(
+      widthOfChars(46),
     )
   })
 })

@@ -29,7 +29,7 @@ export type DisplayColumn =
     }
   /** Metrics, which are loaded separately from the rows. */
   | {
-      readonly type: 'figure'
+      readonly type: 'metric'
       readonly name: string
       readonly description: string
       readonly hideSparkline?: boolean
@@ -179,7 +179,7 @@ function getContentWidth(column: DisplayColumn, characters: number): number {
   switch (column.type) {
     case 'name':
       return characters * monoCharWidth + (column.hasIcon ? iconWidth : 0)
-    case 'figure':
+    case 'metric':
       return column.hideSparkline === true ? plainMetricWidth : metricWidth
     case 'namespace':
     case 'context':
@@ -200,7 +200,7 @@ function getColumnText(
   switch (column.type) {
     case 'name':
       return row.deleting ? `${row.name} (▲ Terminating)` : row.name
-    case 'figure':
+    case 'metric':
       return ''
     case 'namespace':
       return row.namespace

@@ -42,10 +42,10 @@ export function layOutColumns(
   const canGrow = columns.map(({ name }) => !userWidths.has(name))
   const widths = [...baseWidths]
   let spare = availableWidth - sum(baseWidths)
-  const name = columns.findIndex(column => column.type === 'name' && !userWidths.has(column.name))
-  if (name >= 0 && spare > 0) {
-    const extra = Math.min(spare, (baseWidths[name] ?? 0) * nameGrowth)
-    widths[name] = (baseWidths[name] ?? 0) + extra
+  const nameIndex = columns.findIndex(column => column.type === 'name' && !userWidths.has(column.name))
+  if (nameIndex >= 0 && spare > 0) {
+    const extra = Math.min(spare, (baseWidths[nameIndex] ?? 0) * nameGrowth)
+    widths[nameIndex] = (baseWidths[nameIndex] ?? 0) + extra
     spare -= extra
   }
   const growableWidth = sum(widths.filter((_, index) => canGrow[index]))

@@ -76,7 +76,7 @@ it('emits significant changes immediately', () => {
   set(0)
   set(5)
   feed.set({ ...feed.current, columns: [] })
-  feed.set({ ...feed.current, error: { kind: 'invalid', message: 'no' } })
+  feed.set({ ...feed.current, error: { kind: 'invalid', message: 'invalid selector' } })
   expect(emitted.map(({ matching, error }) => [matching, error === null])).toEqual([
     [1, true],
     [0, true],

@@ -18,7 +18,7 @@ describe('getLiveness', () => {
     [[{ phase: 'relisting', since: 1, received: 0, total: null }, { phase: 'live' }], 'relisting'],
     [[{ phase: 'live' }, { phase: 'denied', error, readableNamespaces: [] }], 'partial'],
     [[{ phase: 'denied', error, readableNamespaces: [] }], 'absent'],
-  ] as const)('%j is %s', (phases, state) => {
+  ] as const)('summarizes %j as %s', (phases, state) => {
     expect(getLiveness(phases.map(phase => source(phase))).state).toBe(state)
   })
 

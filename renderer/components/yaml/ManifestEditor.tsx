@@ -60,8 +60,8 @@ export function ManifestEditor(props: ManifestEditorProps) {
   useEffect(() => view.current?.setCel(cel), [cel])
   useEffect(() => view.current?.setProblems(problems), [problems])
   useImperativeHandle(ref, () => createHandle(view), [])
-  const fix = ({ fix: quickFix }: EditorProblem): void => {
-    if (quickFix !== undefined) view.current?.applyEdits(quickFix.edits)
+  const applyFix = ({ fix }: EditorProblem): void => {
+    if (fix !== undefined) view.current?.applyEdits(fix.edits)
     view.current?.focus()
   }
   return (
@@ -70,7 +70,7 @@ export function ManifestEditor(props: ManifestEditorProps) {
       <ProblemList
         problems={allProblems}
         onGoTo={({ line, column }) => view.current?.goTo(line, column)}
-        {...(isReadOnly ? {} : { onFix: fix })}
+        {...(isReadOnly ? {} : { onFix: applyFix })}
       />
     </div>
   )

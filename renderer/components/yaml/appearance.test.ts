@@ -6,6 +6,6 @@ it.each([
   ['  replicas: 3', 1],
   ['    - name: a', 2],
   ['      ', 0],
-  ['   odd', 1],
+  ['   name: a', 1],
   [`${' '.repeat(200)}x`, 16],
 ])('%j has indent level %i', (text, levels) => expect(getIndentLevel(text)).toBe(levels))

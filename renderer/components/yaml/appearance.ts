@@ -4,11 +4,11 @@ import type { EditorSettings } from '#shared/ipc/index.ts'
 import { viewportDecorations } from './viewportDecorations.ts'
 
 /** Returns the extensions for line wrapping, font size and indent guides. */
-export function createAppearance({ wraps: wrapLines, fontSize, indentGuides }: EditorSettings): Extension {
+export function createAppearance({ wraps, fontSize, indentGuides }: EditorSettings): Extension {
   return [
     // Use rem so that the size scales with the browser's zoom and font size.
     EditorView.theme({ '&.cm-editor': { fontSize: `${fontSize / 16}rem` } }),
-    wrapLines ? EditorView.lineWrapping : [],
+    wraps ? EditorView.lineWrapping : [],
     indentGuides ? [guides, guideTheme] : [],
   ]
 }

@@ -17,7 +17,7 @@ const schema = {
       type: 'object',
       required: ['selector'],
       properties: {
-        replicas: { type: 'integer', format: 'int32', description: 'How many pods are wanted.', default: 1 },
+        replicas: { type: 'integer', format: 'int32', description: 'Number of desired pods.', default: 1 },
         paused: { type: 'boolean' },
         selector: { type: 'object', properties: { matchLabels: { type: 'object' } } },
         containers: { type: 'array', items: { $ref: '#/components/schemas/Container' } },
@@ -69,7 +69,7 @@ it.each([
   ['a: 1\n|', ['apiVersion', 'kind', 'metadata', 'spec']],
   [`${header}---\n|`, ['apiVersion', 'kind', 'metadata', 'spec']],
   [`|\n${header}spec:\n`, []],
-])('%j offers %j', (text, labels) => {
+])('for %j, suggests %j', (text, labels) => {
   const { lines, lineNumber, column } = parseCursor(text)
   const suggestions = getSuggestions(lines, lineNumber, column, getSchema)
   const sorted = [...(suggestions?.options ?? [])].sort((a, b) => b.rank - a.rank)
@@ -77,7 +77,7 @@ it.each([
 })
 
 it.each([`${header}spec:\n  # pa|`, `${header}spec: {pa|}`, `${header}spec:\n  replicas: 1|`])(
-  '%j offers nothing',
+  'suggests nothing for %j',
   text => {
     const { lines, lineNumber, column } = parseCursor(text)
     expect(getSuggestions(lines, lineNumber, column, getSchema)).toBeNull()
@@ -95,7 +95,7 @@ it('documents a key with its path, type and default', () => {
   expect(getFieldHint(lines, lineNumber, column, getSchema)).toEqual({
     title: 'spec.replicas',
     type: 'integer (int32)',
-    text: 'How many pods are wanted.\nDefault: 1',
+    text: 'Number of desired pods.\nDefault: 1',
     from: 2,
     to: 10,
   })

@@ -32,7 +32,7 @@ it('matches whole resource names only', () => {
   expect(mentionsResource(gap, ['mutatingadmissionpolicies'])).toBe(false)
   const gapWithResource = {
     kind: 'denied',
-    message: 'No.',
+    message: 'Forbidden.',
     resource: 'list mutatingadmissionpolicies',
   } as const
   expect(mentionsResource(gapWithResource, ['mutatingadmissionpolicies'])).toBe(true)

@@ -118,6 +118,6 @@ it('labels an exec plugin with its command', () => {
 })
 
 it('truncates a long path from the start', () => {
-  expect(truncatePath('/home/someone/very/long/way/down/teams/shop/config')).toBe('…/down/teams/shop/config')
+  expect(truncatePath('/home/alice/projects/clusters/prod/teams/shop/config')).toBe('…/prod/teams/shop/config')
   expect(truncatePath('/home/me/config')).toBe('/home/me/config')
 })

@@ -4,10 +4,10 @@ import { filterProblems, formatFileSize, formatProblemLocation, summarizeProblem
 
 const createSnapshot = (files: readonly string[], problemCount = files.length): Snapshot => ({
   context: 'c',
-  name: 'dump',
+  name: 'must-gather',
   paths: ['/d'],
   status: { phase: 'ready', files: 340, objects: 1, kinds: 1, resources: [], newest: 0 },
-  problems: files.map(file => ({ file, line: 3, message: 'is no YAML' })),
+  problems: files.map(file => ({ file, line: 3, message: 'invalid YAML' })),
   problemCount,
 })
 

@@ -107,12 +107,9 @@ interface NotesProps {
 
 function Notes({ catalog, matchCount }: NotesProps) {
   const { operations = noOperations, pending = 1, failures = [] } = catalog ?? {}
-  const summary =
-    matchCount === null
-      ? `${operations.length} operations`
-      : matchCount > maxSearchResults
-        ? `${matchCount} of ${operations.length} operations, showing the first ${maxSearchResults}`
-        : `${matchCount} of ${operations.length} operations`
+  const total = `${operations.length} operations`
+  const limitNote = (matchCount ?? 0) > maxSearchResults ? `, showing the first ${maxSearchResults}` : ''
+  const summary = matchCount === null ? total : `${matchCount} of ${total}${limitNote}`
   return (
     <div className={styles.notes}>
       <span role="status">{pending > 0 ? `${summary}, loading OpenAPI documents…` : summary}</span>
@@ -133,7 +130,7 @@ function buildTreeRows(
   return buildOperationRows(operations, expanded).map(node =>
     node.type === 'group'
       ? {
-          ...{ id: node.id, level: node.level, isExpanded: node.isExpanded, isSelected: false },
+          id: node.id, level: node.level, isExpanded: node.isExpanded, isSelected: false,
           content: (
             <>
               <span className="break-anywhere">{node.title}</span>
@@ -160,7 +157,7 @@ function buildSearchRows(matches: readonly ApiOperationSummary[], selectedId: st
 
 function toRow(operation: ApiOperationSummary, level: number, selectedId: string): TreeRow {
   return {
-    ...{ id: operation.id, level, isSelected: operation.id === selectedId },
+    id: operation.id, level, isSelected: operation.id === selectedId,
     content: (
       <>
         <MethodMark method={operation.method} />
@@ -175,8 +172,7 @@ function toRow(operation: ApiOperationSummary, level: number, selectedId: string
 
 /** Distinguishes namespaced collection operations from cluster-wide ones. */
 function getScopeLabel({ path, action, resource }: ApiOperationSummary): string {
-  if (resource === '' || action === 'connect') return ''
-  if (path.includes('{name}')) return ''
+  if (resource === '' || action === 'connect' || path.includes('{name}')) return ''
   if (path.includes('{namespace}')) return 'namespaced'
   return action === 'list' || action === 'watch' ? 'everywhere' : ''
 }

@@ -54,7 +54,7 @@ function Content({ sender }: ResponsePaneProps) {
           detail="The request is sent after you confirm it. The response appears in the Changes panel."
         />
       )
-    case 'answer':
+    case 'response':
       return <HttpResponse response={state.response} />
     case 'stream':
       return <StreamResponse frame={state.frame} entries={state.entries} />

@@ -142,10 +142,7 @@ function formatResultCount(count: number): string {
 function buildSearchRows(fields: readonly SchemaField[], path: string): readonly TreeRow[] {
   return fields.map(field => {
     const id = toFieldKey(field.path)
-    return {
-      ...{ id, level: 1, isSelected: id === path },
-      content: <FieldSummary field={field} showPath />,
-    }
+    return { id, level: 1, isSelected: id === path, content: <FieldSummary field={field} showPath /> }
   })
 }
 

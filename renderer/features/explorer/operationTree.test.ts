@@ -18,10 +18,10 @@ const operation = (id: string, overrides: Partial<ApiOperationSummary> = {}): Ap
 const health = operation('GET /healthz')
 const pods = operation('GET /api/v1/pods', { version: 'v1', resource: 'pods', kind: 'Pod', action: 'list' })
 const log = operation('GET /api/v1/namespaces/{namespace}/pods/{name}/log', {
-  ...{ version: 'v1', resource: 'pods', subresource: 'log', kind: 'Pod', action: 'get' },
+  version: 'v1', resource: 'pods', subresource: 'log', kind: 'Pod', action: 'get',
 })
 const patchDeployment = operation('PATCH /apis/apps/v1/x', {
-  ...{ group: 'apps', version: 'v1', resource: 'deployments', kind: 'Deployment', action: 'patch' },
+  group: 'apps', version: 'v1', resource: 'deployments', kind: 'Deployment', action: 'patch',
 })
 const all = [patchDeployment, log, pods, health]
 
@@ -40,7 +40,7 @@ it.each([
   ['pods get', [log, pods]],
   ['patch deployment', [patchDeployment]],
   ['apps/v1', [patchDeployment]],
-  ['nothing of it', []],
+  ['nonexistent', []],
 ])('matches every term of “%s”', (filter, expected) => {
   expect(filterOperations(all, filter)).toEqual(expected)
 })

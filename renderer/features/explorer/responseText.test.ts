@@ -18,7 +18,7 @@ it('parses a Table response and returns null for other kinds', () => {
   const table = {
     kind: 'Table',
     columnDefinitions: [{ name: 'Name' }, { name: 'Age' }],
-    rows: [{ cells: ['web', null] }, { cells: [1, { a: true }] }, 'odd'],
+    rows: [{ cells: ['web', null] }, { cells: [1, { a: true }] }, 'malformed row'],
   }
   expect(parseTable(JSON.stringify(table))).toEqual({
     columns: ['Name', 'Age'],

@@ -8,6 +8,8 @@ import { parseFieldKey, toFieldKey } from './fieldKey.ts'
 import type { ContextKindRef } from './kindRef.ts'
 import type { TreeRow } from './Tree.tsx'
 
+const rootKey = toFieldKey([])
+
 export interface FieldTree {
   readonly rows: readonly TreeRow[]
   readonly error: AppErrorBody | null
@@ -21,7 +23,7 @@ export function useFieldTree(
 ): FieldTree {
   const [loaded, setLoaded] = useState<ReadonlyMap<string, SchemaFieldDetails>>(new Map())
   const [expanded, setExpanded] = useState<ReadonlySet<string>>(
-    () => new Set([toFieldKey([]), ...getAncestorKeys(selectedKey)]),
+    () => new Set([rootKey, ...getAncestorKeys(selectedKey)]),
   )
   const [error, setError] = useState<AppErrorBody | null>(null)
   const pendingKeys = [...expanded].filter(key => !loaded.has(key)).join('\n')
@@ -46,7 +48,7 @@ export function useFieldTree(
       // Collapse fields that failed to load, so that they are not requested repeatedly.
       const failedKeys = new Set(pendingKeys.split('\n')).difference(new Map(succeeded))
       setExpanded(previous => previous.difference(failedKeys))
-      if (pendingKeys.split('\n').includes('(kind)')) setError(errorBody(failed.reason))
+      if (pendingKeys.split('\n').includes(rootKey)) setError(errorBody(failed.reason))
       else announce(errorBody(failed.reason).message)
     })
     return () => controller.abort()
@@ -69,17 +71,15 @@ function buildRows(
   expanded: ReadonlySet<string>,
   selectedKey: string,
 ): readonly TreeRow[] {
-  const root = loaded.get('(kind)')
+  const root = loaded.get(rootKey)
   if (root === undefined) return []
   const rows: TreeRow[] = []
   const add = (field: SchemaField, level: number): void => {
     const id = toFieldKey(field.path)
     const isExpanded = expanded.has(id)
-    rows.push({
-      ...{ id, level, isSelected: id === (selectedKey || '(kind)') },
-      ...(field.hasFields ? { isExpanded } : {}),
-      content: createElement(FieldSummary, { field }),
-    })
+    const isSelected = id === (selectedKey || rootKey)
+    const content = createElement(FieldSummary, { field })
+    rows.push({ id, level, isSelected, content, ...(field.hasFields ? { isExpanded } : {}) })
     if (!isExpanded) return
     for (const child of loaded.get(id)?.fields ?? []) add(child, level + 1)
   }

@@ -18,7 +18,7 @@ export type ResponseState =
   | { readonly type: 'idle' }
   | { readonly type: 'waiting'; readonly route: CallRoute }
   | { readonly type: 'failed'; readonly error: AppErrorBody }
-  | { readonly type: 'answer'; readonly response: ApiCallResponse }
+  | { readonly type: 'response'; readonly response: ApiCallResponse }
   | {
       readonly type: 'stream'
       readonly frame: Omit<ApiStreamFrame, 'entries'>
@@ -109,7 +109,7 @@ function startCall(
   const send = async (): Promise<ResponseState> => {
     if (route === 'read')
       return {
-        type: 'answer',
+        type: 'response',
         response: await engine.call('explorer.call', { ...call, reveal }, controller.signal),
       }
     openReview(await engine.call('explorer.plan', call, controller.signal))

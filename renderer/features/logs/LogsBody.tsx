@@ -118,7 +118,7 @@ function Lines(props: LinesProps) {
         onEmpty={setIsEmpty}
         onOpen={actions.openDetail}
         onMenu={props.onMenu}
-        onColumnMenu={(column, at) => props.onMenu({ column, position: at })}
+        onColumnMenu={(column, position) => props.onMenu({ column, position })}
       />
       {isEmpty && <LogStates {...props} />}
       <ResumeButton mode={mode} newLineCount={stats?.pausedLines ?? 0} onPress={actions.toEnd} />

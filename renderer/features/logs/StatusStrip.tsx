@@ -32,7 +32,7 @@ export function StatusStrip(props: LogViewerProps) {
       <span>{`${rate.toLocaleString('en')} ${rate === 1 ? 'line' : 'lines'}/s`}</span>
       <span>
         {total >= buffered
-          ? `${pluralize(buffered, 'line')}`
+          ? pluralize(buffered, 'line')
           : `${total.toLocaleString('en')} of ${pluralize(buffered, 'line')}`}
       </span>
       {pending !== undefined && <span>{`filtering, ${pending.toLocaleString('en')} lines left`}</span>}

@@ -41,7 +41,7 @@ const createInput = (overrides: Partial<EmptyLogsInput>): EmptyLogsInput => ({
   isSnapshot: false,
   ...overrides,
 })
-const denied: AppErrorBody = { kind: 'denied', message: 'You may not get pods/log in namespace shop.' }
+const denied: AppErrorBody = { kind: 'denied', message: 'Cannot get pods/log in namespace shop.' }
 const previous = { ...createInput({}).params, options: { ...defaultLogOptions, previous: true } }
 
 it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
@@ -50,9 +50,9 @@ it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
   ['the snapshot has no matching Pod', { isSnapshot: true }, 'No containers yet', /snapshot has no Pods/],
   [
     'the snapshot contains no logs',
-    { error: { kind: 'gone', reason: 'NotInDump', message: 'It holds none.' } },
+    { error: { kind: 'gone', reason: 'NotInDump', message: 'The snapshot has no log files.' } },
     'No logs in this snapshot',
-    /none/,
+    /no log files/,
   ],
   [
     'access is forbidden',
@@ -68,17 +68,17 @@ it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
   ],
   [
     'the target was deleted',
-    { error: { kind: 'gone', message: 'Gone.' } },
+    { error: { kind: 'gone', message: 'The object was deleted.' } },
     'Not found: Deployment web',
-    /Gone/,
+    /was deleted/,
   ],
   [
     'no container has started',
     { stats: { ...stats, sources: [source('waiting')] } },
     'Waiting to start',
-    /not|No/,
+    /No container has started/,
   ],
-  ['the connection is lost', { stats: { ...stats, sources: [source('retrying')] } }, 'Connection lost', /./],
+  ['the connection is lost', { stats: { ...stats, sources: [source('retrying')] } }, 'Connection lost', /Reconnecting/],
   [
     'the containers exited without output',
     { stats: { ...stats, sources: [source('ended')] } },
@@ -95,7 +95,7 @@ it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
     'there is no previous container',
     {
       params: previous,
-      stats: { ...stats, sources: [source('failed', { kind: 'gone', message: 'It was not restarted.' })] },
+      stats: { ...stats, sources: [source('failed', { kind: 'gone', message: 'The container has not restarted.' })] },
     },
     'No previous logs',
     /restarted/,

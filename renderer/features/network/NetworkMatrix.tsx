@@ -112,7 +112,7 @@ export function NetworkMatrix({
   const open = ({ row, column }: MatrixCell): void => {
     const [from = '', to = ''] = [grid.rows[row]?.id, grid.columns[column]?.id]
     if (cell !== null) onChange({ from, to, port: '' })
-    else if (from + to !== '') onChange({ cell: `${from}/${to}` })
+    else if (from !== '' || to !== '') onChange({ cell: `${from}/${to}` })
   }
   const { reach, detail } = grid.getCell(active)
   return (

@@ -68,7 +68,7 @@ export function QueryBar({
           onChange={text => onChange({ port: text.slice(0, 20) })}
         />
       </div>
-      {from + to !== '' && (
+      {(from !== '' || to !== '') && (
         <>
           <Button variant="quiet" onPress={() => onChange({ from: to, to: from })}>
             Swap

@@ -107,7 +107,7 @@ export function KeyPanel({
           {failure}
         </p>
       )}
-      {isRevealed && bytes !== null && <KeyText {...{ name: key, bytes, onSet }} />}
+      {isRevealed && bytes !== null && <KeyText name={key} bytes={bytes} onSet={onSet} />}
       {isSaving && <SaveKeyForm keyRef={keyRef} onClose={() => setIsSaving(false)} />}
       <div className={styles.row}>
         <TextField

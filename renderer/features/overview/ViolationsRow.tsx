@@ -10,16 +10,14 @@ export function ViolationsRow({ context }: ContextProps): ReactNode {
   const summary = useVisibleStream('violations.summary', { context }).value
   const counts = summary?.counts.filter(({ count }) => count > 0) ?? []
   if (summary === null || counts.length === 0) return null
-  const violations = pluralize(
-    counts.reduce((sum, { count }) => sum + count, 0),
-    'violation',
-  )
+  const total = counts.reduce((sum, { count }) => sum + count, 0)
+  const isPartial = summary.isLoading || summary.gaps.length + summary.caps.length > 0
   const policies = new Set(counts.map(({ kind, namespace, policy }) => `${kind}/${namespace}/${policy}`)).size
-  const text = `${violations} of ${pluralize(policies, 'policy', 'policies')}`
+  const text = `${pluralize(total, 'violation')} of ${pluralize(policies, 'policy', 'policies')}`
   return (
     <p className="wrapping-row hint-text">
       <CardLink to={addressOf.audit(context)}>
-        {summary.isLoading || summary.gaps.length + summary.caps.length > 0 ? `At least ${text}` : text}
+        {isPartial ? `At least ${text}` : text}
       </CardLink>
     </p>
   )

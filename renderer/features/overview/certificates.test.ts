@@ -6,7 +6,7 @@ const dayMs = 86_400_000
 const certificate = (days: number, overrides: Partial<ClusterCertificate> = {}): ClusterCertificate => ({
   location: 'server',
   ref: null,
-  name: `in ${days}`,
+  name: `expires-in-${days}-days`,
   subject: 'CN=a',
   issuer: 'CN=b',
   notBefore: 0,

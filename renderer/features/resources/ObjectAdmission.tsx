@@ -42,8 +42,8 @@ export function ObjectAdmission({ context, objectRef }: ObjectProps): ReactNode 
   ).value
   const isWorkload = podTemplatePath(resource, group)?.[0] === 'spec'
   if (!isWorkload && !view?.total) return null
-  const { known = [], unknown = [] } = Object.groupBy(view?.rows ?? [], ({ effect }) =>
-    effect === 'unknown' ? 'unknown' : 'known',
+  const { results = [], unevaluated = [] } = Object.groupBy(view?.rows ?? [], ({ effect }) =>
+    effect === 'unknown' ? 'unevaluated' : 'results',
   )
   const renderRow = (row: Violation): ReactNode => (
     <ViolationLine key={JSON.stringify(row)} context={context} violation={row} omit="object" />
@@ -58,10 +58,10 @@ export function ObjectAdmission({ context, objectRef }: ObjectProps): ReactNode 
   const auditUrl = addressOf.audit(context, { namespaces: namespace === '' ? [] : [namespace] })
   return (
     <Section title="Admission" actions={<a href={auditUrl}>All violations</a>}>
-      {known.length > 0 && <div>{known.slice(0, maxVisibleRows).map(renderRow)}</div>}
-      {renderCollapsed(pluralize(known.length - maxVisibleRows, 'more result'), known.slice(maxVisibleRows))}
+      {results.length > 0 && <div>{results.slice(0, maxVisibleRows).map(renderRow)}</div>}
+      {renderCollapsed(pluralize(results.length - maxVisibleRows, 'more result'), results.slice(maxVisibleRows))}
       {isWorkload && <PodAdmission context={context} objectRef={objectRef} />}
-      {renderCollapsed(`${pluralize(unknown.length, 'rule')} not evaluated`, unknown)}
+      {renderCollapsed(`${pluralize(unevaluated.length, 'rule')} not evaluated`, unevaluated)}
       {view &&
         getNotes(view).map(note => (
           <p key={note} className="help-text">

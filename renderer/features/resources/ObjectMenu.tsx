@@ -48,7 +48,7 @@ export function ObjectMenu(props: ObjectMenuProps): ReactNode {
           { id: 'name', label: 'Copy name', run: () => void copyText(ref.name, 'the name') },
           { id: 'access', label: 'Who can access…', run: () => navigate(addressOf.whoCan(context, ref)) },
         ]
-      : [{ id: 'what', label: subject, isDisabled: true, run: onClose }]),
+      : [{ id: 'heading', label: subject, isDisabled: true, run: onClose }]),
     ...objectActions.filter(allows),
     ...toMenuEntries(operations.filter(allows)),
   ]

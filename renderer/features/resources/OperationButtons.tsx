@@ -38,7 +38,7 @@ export function OperationButtons({ actions, maxButtons }: OperationButtonsProps)
 export function toMenuEntries(actions: readonly OperationAction[]): readonly MenuEntry[] {
   const reason = actions[0]?.disabledReason ?? null
   return [
-    ...(reason === null ? [] : [{ id: 'why', label: reason, isDisabled: true, run: () => undefined }]),
+    ...(reason === null ? [] : [{ id: 'reason', label: reason, isDisabled: true, run: () => undefined }]),
     ...actions.map(action => ({ ...action, isDisabled: action.disabledReason !== null })),
   ]
 }

@@ -29,13 +29,13 @@ describe('kind grouping', () => {
     kind('apps', 'v1', 'deployments', 'Deployment'),
     kind('', 'v1', 'pods', 'Pod'),
     kind('', 'v1', 'bindings', 'Binding', { verbs: ['create'] }),
-    kind('storage.k8s.io', 'v9', 'novelties', 'Novelty'),
+    kind('storage.k8s.io', 'v9', 'futurekinds', 'FutureKind'),
   ])
 
   it('groups built-in kinds by category and custom kinds by API group', () => {
     expect(groups.map(({ title, kinds }) => [title, kinds.map(({ resource }) => resource)])).toEqual([
       ['Workloads', ['pods', 'deployments']],
-      ['More', ['novelties']],
+      ['More', ['futurekinds']],
       ['example.com', ['widgets']],
     ])
   })

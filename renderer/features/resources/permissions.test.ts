@@ -60,12 +60,12 @@ it.each([
 })
 
 it.each(['deployments', 'statefulsets', 'replicasets'])('rows of %s scaled to 0 offer no shell', resource => {
-  const inapplicable = (ready: string) =>
+  const getUnavailableActions = (ready: string) =>
     resourceInfo(ref('apps', resource).resource)?.unavailableActions?.(() => '', {
       state: 'progressing',
       reason: '',
       ready,
     })
-  expect(inapplicable('0/0')).toContain('shell')
-  expect(inapplicable('1/2')).not.toContain('shell')
+  expect(getUnavailableActions('0/0')).toContain('shell')
+  expect(getUnavailableActions('1/2')).not.toContain('shell')
 })

@@ -63,7 +63,7 @@ export function StoredFiles() {
   const { value, error, refetch } = useCall('settings.stored', {})
   const draftsOnDisk = drafts.filter(({ isOnDisk }) => isOnDisk).length
   const counts: StorageCounts = {
-    ...{ pasted, drafts: draftsOnDisk, draftsInMemory: drafts.length - draftsOnDisk },
+    pasted, drafts: draftsOnDisk, draftsInMemory: drafts.length - draftsOnDisk,
     historyEntries: history.value?.total ?? 0,
   }
   const onCleared = () => {

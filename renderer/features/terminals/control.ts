@@ -14,7 +14,7 @@ export class TerminalControl {
     this.#sendSize = sendSize
     this.#channel = new BroadcastChannel(`terminal ${terminal}`)
     this.#channel.onmessage = ({ data }) => {
-      if (data === 'taken') this.#isOwner = false
+      if (data === 'acquired') this.#isOwner = false
       else this.#isSizeStale = true
     }
   }
@@ -27,7 +27,7 @@ export class TerminalControl {
   /** Call before sending the user's input. */
   acquire(): void {
     if (this.#isSizeStale) this.#sendSize()
-    if (!this.#isOwner) this.#channel.postMessage('taken')
+    if (!this.#isOwner) this.#channel.postMessage('acquired')
     this.#isOwner = true
   }
 

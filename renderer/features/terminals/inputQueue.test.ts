@@ -57,7 +57,7 @@ it('reports a failure once and discards pending input', async () => {
   let count = 0
   const { queue, failures } = createQueue(() => {
     count++
-    return Promise.reject(new Error('gone'))
+    return Promise.reject(new Error('connection closed'))
   })
   queue.push('x'.repeat(100_000))
   await new Promise(resolve => setTimeout(resolve))

@@ -20,7 +20,7 @@ export class LineInput {
         echo += '\r\n'
         this.#line = ''
       } else if (key === '\u007f' || key === '\b') {
-        const [...characters] = this.#line
+        const characters = [...this.#line]
         if (characters.pop() === undefined) continue
         this.#line = characters.join('')
         echo += '\b \b'

@@ -13,7 +13,7 @@ it.each([
 
 it('sorts folders and links to folders first, in natural order', () => {
   const file = (name: string, overrides: Partial<ContainerFile> = {}): ContainerFile => ({
-    ...{ name, type: 'file', size: 1, mode: '', modified: null, target: '' },
+    name, type: 'file', size: 1, mode: '', modified: null, target: '',
     ...overrides,
   })
   const files = [
@@ -27,9 +27,9 @@ it('sorts folders and links to folders first, in natural order', () => {
 })
 
 const transfer = (overrides: Partial<Transfer>): Transfer => ({
-  ...{ id: '', context: 'c', namespace: 'n', pod: 'p', container: 'c', direction: 'toContainer' },
-  ...{ source: '/a', destination: '/b', phase: 'running', bytes: 0, totalBytes: null, bytesPerSecond: 0 },
-  ...{ files: 0, skipped: [], skippedCount: 0, startedAt: 0 },
+  id: '', context: 'dev', namespace: 'shop', pod: 'web-0', container: 'app', direction: 'toContainer',
+  source: '/a', destination: '/b', phase: 'running', bytes: 0, totalBytes: null, bytesPerSecond: 0,
+  files: 0, skipped: [], skippedCount: 0, startedAt: 0,
   ...overrides,
 })
 

@@ -49,7 +49,7 @@ export function RecreateDialog({ context, plan, draftState, onCreate, onClose }:
         onSent={() => setIsSent(true)}
       />
     )
-  const { ref } = step ?? { ref: null }
+  const ref = step?.ref ?? null
   return (
     <ConfirmDialog
       title={`Delete and recreate ${ref?.name ?? 'the object'}`}

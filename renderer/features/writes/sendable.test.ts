@@ -2,22 +2,14 @@ import { expect, it } from 'vitest'
 import type { PlanStep } from '#shared/ipc/index.ts'
 import { findBlockers, getRunSteps, getSendableSteps } from './sendable.ts'
 
-const step = (index: number, after: readonly number[], overrides: Partial<PlanStep> = {}): PlanStep => ({
-  ...{
-    index,
-    dependsOn: after,
-    context: 'c',
-    ref: null,
-    kind: 'ConfigMap',
-    title: `step ${index}`,
-    method: 'PATCH',
-  },
-  ...{ path: '/', body: '', live: null, result: null, changes: [], conflicts: [], immutable: [] },
-  ...{ warnings: [], isPreviewed: true, isUnchanged: false },
+const step = (index: number, dependsOn: readonly number[], overrides: Partial<PlanStep> = {}): PlanStep => ({
+  index, dependsOn, context: 'c', ref: null, kind: 'ConfigMap', title: `step ${index}`, method: 'PATCH',
+  path: '/', body: '', live: null, result: null, changes: [], conflicts: [], immutable: [],
+  warnings: [], isPreviewed: true, isUnchanged: false,
   ...overrides,
 })
 const steps = [
-  step(0, [], { problem: { kind: 'invalid', message: 'no' } }),
+  step(0, [], { problem: { kind: 'invalid', message: 'invalid name' } }),
   step(1, [0]),
   step(2, [1]),
   step(3, []),

@@ -46,7 +46,7 @@ function setUp() {
     reply: (reply: Reply) => {
       for (const frame of encode(reply)) events?.frame(frame)
     },
-    frame: () => drain(frames),
+    runBeforePaint: () => drain(frames),
     paint: () => drain(painted),
     timers,
     types: () => requests.splice(0).map(request => request.type),
@@ -57,7 +57,7 @@ const createRecorder = () => {
   const received: unknown[] = []
   return {
     received,
-    value: (value: unknown, isOutdated: boolean) => received.push(isOutdated ? ['old', value] : value),
+    value: (value: unknown, isOutdated: boolean) => received.push(isOutdated ? ['outdated', value] : value),
     end: (error?: unknown) => received.push(['end', error]),
     reopened: () => received.push('reopened'),
   }
@@ -78,7 +78,7 @@ describe('calls', () => {
     const engine = setUp()
     engine.ready()
     const call = engine.client.call('contexts.open', { context: 'c' })
-    engine.reply({ type: 'error', id: engine.requests[0]!.id, error: { kind: 'denied', message: 'no' } })
+    engine.reply({ type: 'error', id: engine.requests[0]!.id, error: { kind: 'denied', message: 'forbidden' } })
     await expect(call).rejects.toMatchObject({ body: { kind: 'denied' } })
   })
 
@@ -119,7 +119,7 @@ describe('streams', () => {
     const id = engine.requests[0]!.id
     engine.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
     expect(recorder.received).toEqual([])
-    engine.frame()
+    engine.runBeforePaint()
     expect(recorder.received).toEqual(['a'])
     expect(engine.types()).toEqual(['open'])
     engine.paint()
@@ -135,8 +135,8 @@ describe('streams', () => {
     stream.update({})
     engine.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
     engine.reply({ type: 'next', id, seq: 1, revision: 2, value: 'b' })
-    engine.frame()
-    expect(recorder.received).toEqual([['old', 'a'], 'b'])
+    engine.runBeforePaint()
+    expect(recorder.received).toEqual([['outdated', 'a'], 'b'])
   })
 
   it('reopens with the updated params after a reconnect', () => {
@@ -192,7 +192,7 @@ describe('streams', () => {
     stream.setBackground(true)
     const id = engine.requests[0]!.id
     engine.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
-    engine.frame()
+    engine.runBeforePaint()
     engine.paint()
     expect(engine.types()).toEqual(['open'])
     expect(engine.timers.size).toBe(1)

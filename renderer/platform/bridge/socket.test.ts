@@ -43,12 +43,12 @@ function setUp(token: string | null, storedKey: string | null) {
     ready: () => events.push('ready'),
     frame: text => events.push(`frame ${text}`),
     lost: () => events.push('lost'),
-    rejected: () => events.push('refused'),
+    rejected: () => events.push('rejected'),
   })
   return { transport, sockets, events, delays, next: () => timers.shift()?.(), key: () => key }
 }
 
-describe('socketTransport', () => {
+describe('createSocketTransport', () => {
   it('sends the token once and reconnects with the session key', () => {
     const page = setUp('t0k', null)
     page.sockets[0]!.onopen?.()
@@ -84,7 +84,7 @@ describe('socketTransport', () => {
   it('does not retry after an authentication failure', () => {
     const page = setUp('used', null)
     page.sockets[0]!.onclose?.({ code: 4401 })
-    expect(page.events).toEqual(['refused'])
+    expect(page.events).toEqual(['rejected'])
     expect(page.delays).toEqual([])
   })
 
@@ -97,7 +97,7 @@ describe('socketTransport', () => {
 
   it('does not connect without a token or session key', () => {
     const page = setUp(null, null)
-    expect(page.events).toEqual(['refused'])
+    expect(page.events).toEqual(['rejected'])
     expect(page.sockets).toEqual([])
   })
 })

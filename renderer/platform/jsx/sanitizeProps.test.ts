@@ -21,7 +21,7 @@ it.each([
 })
 
 it('leaves input values, URLs and non-text props unchanged', () => {
-  const children = { an: 'element' }
+  const children = { type: 'span' }
   const props = { value: reversed, href: reversed, id: reversed, children, key: 1 }
   expect(sanitizeProps(props)).toBe(props)
   expect(sanitizeProps(null)).toBe(null)

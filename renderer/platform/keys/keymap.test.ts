@@ -30,7 +30,7 @@ describe('chordOf', () => {
 })
 
 test('has no duplicate default keys', () => {
-  const keys = allShortcuts.flatMap(({ keys: shortcutKeys }) => shortcutKeys)
+  const keys = allShortcuts.flatMap(shortcut => shortcut.keys)
   expect(keys.length).toBe(new Set(keys).size)
 })
 

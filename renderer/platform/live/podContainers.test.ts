@@ -41,7 +41,7 @@ it('honors the default-container annotation only if it names a regular container
 
 it('reads tty, stdin and workingDir, and tolerates malformed fields', () => {
   expect(getPodContainers(pod).find(({ name }) => name === 'web')).toMatchObject({
-    ...{ isTty: true, hasInput: true, folder: '/srv' },
+    isTty: true, hasInput: true, folder: '/srv',
   })
   expect(getPodContainers(pod).find(({ name }) => name === 'proxy')?.folder).toBe('/')
   expect(getPodContainers({ ...pod, spec: { containers: 'x' }, status: 4 } as unknown as KubeObject)).toEqual(

@@ -8,7 +8,7 @@ import { signatures } from './signatures.ts'
 
 function kind(group: string, name: string): ResourceInfo {
   const [first] = served.resources
-  if (first === undefined) throw new Error('no kind')
+  if (first === undefined) throw new Error('The discovery fixture has no resources')
   return { ...first, group, kind: name, resource: resourceOfKind(name), subresources: [] }
 }
 
@@ -79,7 +79,7 @@ it.each([
 
 it('ignores unrecognized configurations', () => {
   expect(
-    detect([configuration('mine', { labels: { 'gatekeeper.sh/system': 'no' } }), { kind: 'X' } as never]),
+    detect([configuration('custom-webhook', { labels: { 'gatekeeper.sh/system': 'no' } }), { kind: 'X' } as never]),
   ).toEqual([])
 })
 

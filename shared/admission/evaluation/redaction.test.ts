@@ -82,7 +82,7 @@ const sources = [
   'oldObject.data.long',
   'object.?data.?long',
   'object.data.long + request.name',
-  'has(object.data.none) ? object.data.short : object.data.long',
+  'has(object.data.missing) ? object.data.short : object.data.long',
 ]
 
 it.each(sources)('does not leak Secret data through %s', source => {
@@ -101,8 +101,8 @@ it('shows Secret metadata, booleans, sizes and safe errors', () => {
   expect(traced('size(object.data.short) > 3')?.result).toEqual({ type: 'value', text: 'true' })
   expect(traced('size(object.data.short)')?.result).toEqual({ type: 'value', text: '20' })
   expect(traced("object.data.long == 'x'")?.explanation).toBe("object.data.long (hidden) == 'x'")
-  expect(traced('object.data.none')?.result).toMatchObject({
-    message: expect.stringContaining('no such key: none'),
+  expect(traced('object.data.missing')?.result).toMatchObject({
+    message: expect.stringContaining('no such key: missing'),
   })
 })
 
@@ -151,13 +151,13 @@ it.each([
       ],
       served: [...served, resourceInfo('v1', 'secrets', 'Secret')],
     })
-    const { objects, ...traced } = traceRequest(traceInput, cluster)
+    const { objects, ...trace } = traceRequest(traceInput, cluster)
     expect(objects.length).toBeGreaterThan(0)
-    const step = traced.steps.find(({ name }) => name === 'p')
-    expect([step?.outcome, traced.status]).toEqual(['denied', expect.objectContaining({ code: 422 })])
+    const step = trace.steps.find(({ name }) => name === 'p')
+    expect([step?.outcome, trace.status]).toEqual(['denied', expect.objectContaining({ code: 422 })])
     expect(step?.expressions?.length).toBeGreaterThan(2)
     const comparisonTrace = step?.expressions?.find(({ source }) => source === "variables.v == 'x'")
     expect(comparisonTrace?.comparison).toEqual({ left: 'hidden', operator: '==', right: "'x'" })
-    expect(findLeaks(traced, '')).toEqual([])
+    expect(findLeaks(trace, '')).toEqual([])
   },
 )

@@ -65,9 +65,9 @@ describe('AdmissionMetrics', () => {
   it.each([
     'apiserver_admission_webhook_request_total',
     'apiserver_admission_webhook_request_total{name="x"',
-    'apiserver_admission_webhook_request_total{name="x",type="admit"} many',
+    'apiserver_admission_webhook_request_total{name="x",type="admit"} not-a-number',
     'apiserver_admission_webhook_request_total{name="x",type="admit"} -1',
-    'apiserver_admission_webhook_admission_duration_seconds_bucket{name="x\\"y",type="admit",le="wide"} 1',
+    'apiserver_admission_webhook_admission_duration_seconds_bucket{name="x\\"y",type="admit",le="invalid"} 1',
     '}{',
   ])('skips the malformed line %s', line => {
     expect(() => read(line)).not.toThrow()
@@ -130,7 +130,7 @@ function entryWith(ready: readonly boolean[]) {
     now: 1e12,
   })
   const [entry] = inventory.webhooks
-  if (entry === undefined) throw new Error('no webhook')
+  if (entry === undefined) throw new Error('The inventory has no webhooks')
   return entry
 }
 
@@ -190,7 +190,7 @@ describe('webhook status', () => {
       'slow: median latency is 2.5–10 s, and the timeout is 10 s',
       [interval(90, 2, 0, { 'le2.5': 0, le10: 2, 'le+Inf': 2 })],
     ],
-  ])('is %s', (expected, observations) => {
+  ])('reports "%s"', (expected, observations) => {
     expect(status({ observations })).toBe(expected)
   })
 

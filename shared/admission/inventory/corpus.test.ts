@@ -120,7 +120,7 @@ describe.skipIf(!hasCorpus)('manifests from public projects', () => {
       },
     ],
     ['argo-cd/diff-desired-vwc.yaml', { webhook: { failurePolicy: { value: 'Fail', isExplicit: false } } }],
-  ])('%s', (file, expected) => {
+  ])('parses the first webhook in %s', (file, expected) => {
     expect(firstWebhook(file)).toMatchObject(expected)
   })
 
@@ -153,7 +153,7 @@ describe.skipIf(!hasCorpus)('manifests from public projects', () => {
       ['kubernetes-website/csr-delegation-policy.yaml', 'kubernetes-website/csr-delegation-binding.yaml'],
       'parameter-missing',
     ],
-  ])('%j has %s', (names, code) => {
+  ])('given %j, reports %s', (names, code) => {
     expect(getProblemIds(...names)).toContain(code)
   })
 

@@ -110,7 +110,7 @@ export function checkParams(
 ): readonly EntryFinding[] {
   const unset = checkNotFoundAction(binding, params)
   const problem = checkParamResolution(policy, binding, params)
-  return [...(problem === null ? [] : [problem]), ...(unset === null ? [] : [unset])]
+  return [problem, unset].filter(item => item !== null)
 }
 
 function checkParamResolution(

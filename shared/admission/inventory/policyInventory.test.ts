@@ -43,7 +43,7 @@ describe('policy bindings', () => {
 
   it("ignores the binding's selector if the parameter kind is not served", () => {
     const { bindings } = inventory({
-      policyObjects: [policy('p', { paramKind: { apiVersion: 'gone.example.com/v1', kind: 'Gone' } })],
+      policyObjects: [policy('p', { paramKind: { apiVersion: 'missing.example.com/v1', kind: 'Missing' } })],
       bindingObjects: [
         binding('a', 'p', { paramRef: { name: 'a' }, matchResources: { namespaceSelector: team('shop') } }),
       ],
@@ -71,11 +71,11 @@ describe('policy bindings', () => {
   })
 
   it('reports a missing policy, unless policies are unreadable', () => {
-    expect(problemIds(inventory({ bindingObjects: [binding('a', 'gone')] }).bindings[0]?.problems)).toEqual([
+    expect(problemIds(inventory({ bindingObjects: [binding('a', 'missing')] }).bindings[0]?.problems)).toEqual([
       'binding-without-policy',
     ])
     const unreadable = inventory({
-      bindingObjects: [binding('a', 'gone')],
+      bindingObjects: [binding('a', 'missing')],
       policies: { validating: denied, mutating: known() },
     })
     expect(problemIds(unreadable.bindings[0]?.problems)).toEqual(['unchecked'])
@@ -91,7 +91,7 @@ describe('policy bindings', () => {
   })
 })
 
-describe('reach', () => {
+describe("a binding's reach (the namespaces and resources it applies to)", () => {
   it('is the intersection of policy and binding', () => {
     const constrained = policy('p', {
       matchConstraints: {
@@ -120,7 +120,7 @@ describe('reach', () => {
   it('is reported as a problem if no namespace matches', () => {
     const { bindings } = inventory({
       policyObjects: [policy('p')],
-      bindingObjects: [binding('a', 'p', { matchResources: { namespaceSelector: team('nobody') } })],
+      bindingObjects: [binding('a', 'p', { matchResources: { namespaceSelector: team('unused') } })],
     })
     expect(problemIds(bindings[0]?.problems)).toEqual(['reaches-nothing'])
   })
@@ -214,27 +214,27 @@ describe('parameters', () => {
 
   it.each([
     ['neither name nor selector', {}, { namespace: 'shop' }, 'parameter-invalid'],
-    ['both', {}, { name: 'a', selector: {} }, 'parameter-invalid'],
+    ['both name and selector', {}, { name: 'a', selector: {} }, 'parameter-invalid'],
     [
-      'namespace for a cluster-scoped kind',
+      'a namespace for a cluster-scoped kind',
       { paramKind: { apiVersion: 'example.com/v1', kind: 'Limit' } },
       { name: 'a', namespace: 'shop' },
       'parameter-invalid',
     ],
     [
-      'kind not served',
-      { paramKind: { apiVersion: 'gone.example.com/v1', kind: 'Gone' } },
+      'a kind that is not served',
+      { paramKind: { apiVersion: 'missing.example.com/v1', kind: 'Missing' } },
       { name: 'a' },
       'parameter-kind-not-served',
     ],
     [
-      'version not served',
+      'a version that is not served',
       { paramKind: { apiVersion: 'example.com/v2', kind: 'Limit' } },
       { name: 'a' },
       'parameter-kind-not-served',
     ],
-    ['reference without paramKind', { paramKind: undefined }, { name: 'a' }, 'parameter-ignored'],
-  ])('%s', (_name, spec, ref, code) => {
+    ['a paramRef but no paramKind', { paramKind: undefined }, { name: 'a' }, 'parameter-ignored'],
+  ])('are reported as a problem given %s', (_name, spec, ref, code) => {
     expect(problemIds(resolve(spec, ref).entry?.problems)).toEqual([code])
   })
 

@@ -79,28 +79,28 @@ describe('Service', () => {
 
   it.each([
     [
-      'port not exposed',
+      'reports a port that is not exposed',
       { services: () => known(service('acme', 'hook', { ports: [{ port: 80 }] })) },
       ['service-port-missing'],
     ],
-    ['no slice', { slices: () => known() }, ['service-no-endpoints']],
+    ['reports a missing EndpointSlice', { slices: () => known() }, ['service-no-endpoints']],
     [
-      'slice of another Service',
+      'ignores the EndpointSlice of another Service',
       { slices: () => known(slice('acme', 'hook2', [true])) },
       ['service-no-endpoints'],
     ],
-    ['no endpoint', { slices: () => known(slice('acme', 'hook', [])) }, ['service-not-ready']],
-    ['none ready', { slices: () => known(slice('acme', 'hook', [false, false])) }, ['service-not-ready']],
-    ['some ready', { slices: () => known(slice('acme', 'hook', [false, true])) }, []],
-    ['Service is forbidden', { services: () => denied }, ['unchecked']],
-    ['EndpointSlices are forbidden', { slices: () => denied }, []],
+    ['reports an empty EndpointSlice', { slices: () => known(slice('acme', 'hook', [])) }, ['service-not-ready']],
+    ['reports that no endpoint is ready', { slices: () => known(slice('acme', 'hook', [false, false])) }, ['service-not-ready']],
+    ['accepts one ready endpoint out of two', { slices: () => known(slice('acme', 'hook', [false, true])) }, []],
+    ['reports a forbidden Service as unchecked', { services: () => denied }, ['unchecked']],
+    ['reports nothing if EndpointSlices are forbidden', { slices: () => denied }, []],
     [
-      'loading',
+      'reports nothing while loading',
       { services: () => ({ state: 'loading' }) as const, slices: () => ({ state: 'loading' }) as const },
       [],
     ],
     [
-      'external name',
+      'accepts an ExternalName Service without endpoints',
       {
         services: () => known(service('acme', 'hook', { type: 'ExternalName', externalName: 'x.test' })),
         slices: () => known(),
@@ -122,40 +122,40 @@ describe('Service', () => {
 
 describe('CA bundle', () => {
   it.each([
-    ['valid', bundle(300), [], 'good', '300 d'],
-    ['within a month', bundle(20), ['ca-bundle-expires'], 'warning', '20 d'],
-    ['within a week', bundle(3), ['ca-bundle-expires'], 'bad', '3 d'],
-    ['expired', bundle(-2), ['ca-bundle-expired'], 'bad', 'expired 2 d'],
-    ['not yet valid', bundle(300, {}, 5), ['ca-bundle-not-yet-valid'], 'bad', 'not yet valid'],
+    ['is valid', bundle(300), [], 'good', '300 d'],
+    ['expires within a month', bundle(20), ['ca-bundle-expires'], 'warning', '20 d'],
+    ['expires within a week', bundle(3), ['ca-bundle-expires'], 'bad', '3 d'],
+    ['has expired', bundle(-2), ['ca-bundle-expired'], 'bad', 'expired 2 d'],
+    ['is not yet valid', bundle(300, {}, 5), ['ca-bundle-not-yet-valid'], 'bad', 'not yet valid'],
     [
-      'not a CA',
+      'contains no CA',
       bundle(300, { isCertificateAuthority: false }),
       ['ca-bundle-no-authority'],
       'warning',
       'not a CA · 300 d',
     ],
     [
-      'self-signed',
+      'is self-signed',
       bundle(300, { isCertificateAuthority: false, issuer: 'CN=acme-ca, O=Acme' }),
       [],
       'good',
       '300 d',
     ],
     [
-      'undecodable',
+      'cannot be decoded',
       { certificates: [], rejected: 1, failure: 'noCertificate' } as const,
       ['ca-bundle-unreadable'],
       'bad',
       'invalid',
     ],
     [
-      'one of two expired',
+      'has one expired and one valid certificate',
       { ...bundle(-2), certificates: [...bundle(-2).certificates, ...bundle(90).certificates] },
       [],
       'good',
       '90 d',
     ],
-  ])('%s', (_name, decoded, expected, tone, label) => {
+  ])('reports the status of a bundle that %s', (_name, decoded, expected, tone, label) => {
     const entry = inspectWebhook({}, { decode: () => decoded })
     expect(problemIds(entry)).toEqual(expected)
     expect(entry?.certificate).toEqual({ tone, label })
@@ -171,29 +171,29 @@ describe('CA bundle', () => {
 describe('webhook-deadlock', () => {
   const down = { slices: () => known(slice('acme', 'hook', [false])) }
   it.each([
-    ['Fail, every namespace, nothing ready', {}, down, ['webhook-deadlock', 'service-not-ready']],
-    ['Fail, every namespace, ready', {}, {}, ['blocks-own-namespace']],
-    ['Ignore', { failurePolicy: 'Ignore' }, down, ['service-not-ready']],
-    ['own namespace excluded', shopOnly, down, ['service-not-ready']],
+    ['is reported if the webhook matches its own Pods and none is ready', {}, down, ['webhook-deadlock', 'service-not-ready']],
+    ['is reported as a risk while a Pod is ready', {}, {}, ['blocks-own-namespace']],
+    ['is not reported with failurePolicy Ignore', { failurePolicy: 'Ignore' }, down, ['service-not-ready']],
+    ["is not reported if the webhook's namespace is excluded", shopOnly, down, ['service-not-ready']],
     [
-      'no Pods in the rules',
+      'is not reported if the rules do not match Pods',
       { rules: [{ operations: ['CREATE'], apiGroups: ['apps'], apiVersions: ['v1'], resources: ['*'] }] },
       down,
       ['service-not-ready'],
     ],
     [
-      'own Pods excluded',
+      "is not reported if the webhook's Pods are excluded",
       { objectSelector: { matchExpressions: [{ key: 'app', operator: 'NotIn', values: ['hook'] }] } },
       down,
       ['service-not-ready'],
     ],
     [
-      'everything',
+      'is reported for wildcard rules',
       { rules: [{ operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*/*'] }] },
       down,
       ['webhook-deadlock', 'service-not-ready'],
     ],
-    ['namespaces not readable', {}, { ...down, namespaces: denied }, ['service-not-ready']],
+    ['is not reported if namespaces are unreadable', {}, { ...down, namespaces: denied }, ['service-not-ready']],
   ])('%s', (_name, entry, overrides, expected) => {
     const [result] = inventory([webhooks('Validating', 'v', { name: 'w', ...entry })], overrides).webhooks
     expect(problemIds(result)).toEqual(expected)
@@ -202,20 +202,20 @@ describe('webhook-deadlock', () => {
 
 describe('webhook spec', () => {
   it.each([
-    ['sideEffects Unknown', { sideEffects: 'Unknown' }, ['blocks-dry-run']],
-    ['sideEffects Some', { sideEffects: 'Some' }, ['blocks-dry-run']],
-    ['sideEffects NoneOnDryRun', { sideEffects: 'NoneOnDryRun' }, []],
-    ['no rules', { rules: [] }, ['no-rules']],
-    ['no version in common', { admissionReviewVersions: ['v2'] }, ['review-versions']],
-    ['v1beta1 only', { admissionReviewVersions: ['v1beta1'] }, []],
-    ['no target', { clientConfig: {} }, ['no-target']],
+    ['reports sideEffects Unknown', { sideEffects: 'Unknown' }, ['blocks-dry-run']],
+    ['reports sideEffects Some', { sideEffects: 'Some' }, ['blocks-dry-run']],
+    ['accepts sideEffects NoneOnDryRun', { sideEffects: 'NoneOnDryRun' }, []],
+    ['reports a webhook without rules', { rules: [] }, ['no-rules']],
+    ['reports an unsupported AdmissionReview version', { admissionReviewVersions: ['v2'] }, ['review-versions']],
+    ['accepts AdmissionReview v1beta1', { admissionReviewVersions: ['v1beta1'] }, []],
+    ['reports an empty clientConfig', { clientConfig: {} }, ['no-target']],
     [
-      'group not served',
+      'reports a group that is not served',
       { rules: [{ operations: ['*'], apiGroups: ['none.io'], apiVersions: ['v1'], resources: ['x'] }] },
       ['rules-not-served'],
     ],
     [
-      'group whose discovery failed',
+      'ignores a group whose discovery failed',
       {
         rules: [
           { operations: ['*'], apiGroups: ['broken.example.com'], apiVersions: ['v1'], resources: ['x'] },
@@ -224,7 +224,7 @@ describe('webhook spec', () => {
       [],
     ],
     [
-      'version not served',
+      'reports a version that is not served',
       {
         rules: [
           { operations: ['*'], apiGroups: ['apps'], apiVersions: ['v1beta1'], resources: ['deployments'] },
@@ -233,7 +233,7 @@ describe('webhook spec', () => {
       ['rules-not-served'],
     ],
     [
-      'one of two versions not served',
+      'reports an unserved version listed with a served one',
       {
         rules: [
           { operations: ['*'], apiGroups: ['apps'], apiVersions: ['v1', 'v2'], resources: ['deployments'] },
@@ -242,7 +242,7 @@ describe('webhook spec', () => {
       ['rules-not-served'],
     ],
     [
-      'custom kind, Equivalent',
+      'accepts an unserved CRD version with matchPolicy Equivalent',
       {
         rules: [
           { operations: ['*'], apiGroups: ['example.com'], apiVersions: ['v9'], resources: ['limits'] },
@@ -251,7 +251,7 @@ describe('webhook spec', () => {
       [],
     ],
     [
-      'custom kind, Exact',
+      'reports an unserved CRD version with matchPolicy Exact',
       {
         matchPolicy: 'Exact',
         rules: [

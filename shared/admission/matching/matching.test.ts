@@ -22,7 +22,7 @@ const shopObjects = [namespaceNamed('shop', { team: 'web' })]
 
 function match(hook: object, request: Partial<TraceRequest> = {}, clusterOptions: ClusterOptions = {}) {
   const [webhook] = readWebhooks(webhooks('Validating', 'w', hook))
-  if (webhook === undefined) throw new Error('no webhook')
+  if (webhook === undefined) throw new Error('The configuration has no webhooks')
   return matchWebhook(
     webhook,
     createRequest(request),
@@ -269,10 +269,10 @@ describe('namespace selectors', () => {
   })
 
   it('fail an otherwise matching request with 404 if the namespace is missing', () => {
-    const missing = { namespace: 'gone' }
+    const missing = { namespace: 'missing' }
     expect(match(teamSelector('web'), missing)).toMatchObject({
       type: 'error',
-      status: { code: 404, reason: 'NotFound', message: 'namespaces "gone" not found' },
+      status: { code: 404, reason: 'NotFound', message: 'namespaces "missing" not found' },
     })
     expect(match({ ...teamSelector('web'), ...apps('*') }, missing).type).toBe('notMatched')
     const objectSelector = { matchLabels: { app: 'y' } }
@@ -302,19 +302,19 @@ const labeled = (labels: object) => json({ metadata: { labels } })
 
 describe('object selectors', () => {
   it.each([
-    ['the new object', { object: labeled({ app: 'x' }) }, 'matched'],
+    ['match the new object', { object: labeled({ app: 'x' }) }, 'matched'],
     [
-      'the old object',
+      'match the old object',
       { operation: 'UPDATE', object: labeled({}), oldObject: labeled({ app: 'x' }) },
       'matched',
     ],
-    ['neither', { operation: 'UPDATE', object: labeled({}), oldObject: labeled({}) }, 'notMatched'],
+    ['do not match if neither object has the label', { operation: 'UPDATE', object: labeled({}), oldObject: labeled({}) }, 'notMatched'],
     [
-      'the old object of a delete',
+      'match the old object of a delete',
       { operation: 'DELETE', object: null, oldObject: labeled({ app: 'x' }) },
       'matched',
     ],
-  ] as const)('match by %s', (_by, request, expected) => {
+  ] as const)('%s', (_title, request, expected) => {
     expect(match(appX, request).type).toBe(expected)
   })
 
@@ -423,7 +423,7 @@ describe('policies', () => {
     ['a', 'matched'],
     ['b', 'notMatched'],
     ['', 'notMatched'],
-  ])('resourceNames [a] and name "%s": %s', (name, expected) => {
+  ])('with resourceNames [a] report the name "%s" as %s', (name, expected) => {
     expect(matchWithConstraints({ resourceRules: [rule({ resourceNames: ['a'] })] }, { name }).type).toBe(
       expected,
     )

@@ -24,17 +24,17 @@ const warnings = [
 describe('type checking', () => {
   it.each([
     [
-      'current without warnings',
+      'passes if the current generation has no warnings',
       { ...withRules(rule()), status: { observedGeneration: 2, typeChecking: {} } },
       { state: 'checked', gaps: '' },
     ],
     [
-      'current without a list',
+      'passes if the status has no typeChecking field',
       { ...withRules(rule()), status: { observedGeneration: 2 } },
       { state: 'checked', gaps: '' },
     ],
     [
-      'current with warnings',
+      'reports the warnings of the current generation',
       {
         ...withRules(rule()),
         status: { observedGeneration: 2, typeChecking: { expressionWarnings: warnings } },
@@ -47,42 +47,42 @@ describe('type checking', () => {
       },
     ],
     [
-      'stale generation',
+      'is stale for an earlier generation',
       {
         ...withRules(rule()),
         status: { observedGeneration: 1, typeChecking: { expressionWarnings: warnings } },
       },
       { state: 'stale', observed: 1, generation: 2 },
     ],
-    ['no status', withRules(rule()), { state: 'notChecked' }],
-    ['empty status', { ...withRules(rule()), status: {} }, { state: 'notChecked' }],
+    ['has no result without a status', withRules(rule()), { state: 'notChecked' }],
+    ['has no result with an empty status', { ...withRules(rule()), status: {} }, { state: 'notChecked' }],
     [
-      'wildcard group',
+      'skips a wildcard group',
       { ...withRules(rule({ apiGroups: ['*'] })), status: { observedGeneration: 2 } },
       { state: 'notChecked' },
     ],
     [
-      'wildcard version',
+      'skips a wildcard version',
       { ...withRules(rule({ apiVersions: ['*'] })), status: { observedGeneration: 2 } },
       { state: 'notChecked' },
     ],
     [
-      'wildcard resource',
+      'skips a wildcard resource',
       { ...withRules(rule({ resources: ['*'] })), status: { observedGeneration: 2 } },
       { state: 'notChecked' },
     ],
     [
-      'only subresources',
+      'skips subresources',
       { ...withRules(rule({ resources: ['pods/exec'] })), status: { observedGeneration: 2 } },
       { state: 'notChecked' },
     ],
     [
-      'wildcard and explicit kind',
+      'checks an explicit kind and reports the skipped wildcard',
       { ...withRules(rule(), rule({ resources: ['*'] })), status: { observedGeneration: 2 } },
       { state: 'checked', gaps: 'not checked: *' },
     ],
     [
-      'more than ten kinds',
+      'checks only the first ten kinds',
       { ...withRules(rule({ resources: [...'abcdefghijk'] })), status: { observedGeneration: 2 } },
       { state: 'checked', gaps: 'only the first 10 kinds of a rule are type-checked' },
     ],
@@ -165,7 +165,7 @@ describe('readPolicy', () => {
         'MutatingAdmissionPolicy',
       ),
     )
-    expect(parsed.mutations.map(validation => validation.expression)).toEqual(['a', 'b', 'c'])
+    expect(parsed.mutations.map(mutation => mutation.expression)).toEqual(['a', 'b', 'c'])
     expect(parsed.reinvocationPolicy).toEqual({ value: 'Never', isExplicit: false })
   })
 
@@ -192,7 +192,7 @@ describe('readPolicy', () => {
 describe('CEL tokenizer', () => {
   it.each([
     "object.spec.containers.all(c, has(c.resources) && 'cpu' in c.resources)",
-    'object.?metadata[?"a"].orValue("") == r"\\d" // why',
+    'object.?metadata[?"a"].orValue("") == r"\\d" // comment',
     '"unclosed',
     "'''many\nlines''' + 1.5e3 + 0xFFu",
     'ünïcode § 💥',

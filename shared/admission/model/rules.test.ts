@@ -27,7 +27,7 @@ describe('resource patterns', () => {
     ['*/*', 'pods', 'exec', true],
     ['pods/exec', 'pods', 'exec', true],
     ['pods/exec', 'pods', '', false],
-  ])('%s on %s/%s: %s', (pattern, resource, subresource, matches) => {
+  ])('pattern %s matches %s/%s: %s', (pattern, resource, subresource, matches) => {
     expect(resourceMatches(pattern, resource, subresource)).toBe(matches)
   })
 
@@ -53,22 +53,22 @@ describe('rule matching', () => {
     namespaced: true,
   }
   it.each([
-    ['operation', rule(['pods'], { operations: ['UPDATE'] }), {}, false],
-    ['any operation', rule(['pods'], { operations: ['*'] }), { operation: 'CONNECT' }, true],
-    ['group', rule(['pods'], { apiGroups: ['apps'] }), {}, false],
-    ['version', rule(['pods'], { apiVersions: ['v2'] }), {}, false],
-    ['version ignored', rule(['pods'], { apiVersions: ['v2'] }), { version: '' }, true],
-    ['no glob in groups', rule(['pods'], { apiGroups: ['*.io'] }), { group: 'x.io' }, false],
-    ['scope Namespaced', rule(['*'], { scope: 'Namespaced' }), {}, true],
-    ['scope Cluster', rule(['*'], { scope: 'Cluster' }), {}, false],
+    ['does not match another operation', rule(['pods'], { operations: ['UPDATE'] }), {}, false],
+    ['matches any operation with *', rule(['pods'], { operations: ['*'] }), { operation: 'CONNECT' }, true],
+    ['does not match another group', rule(['pods'], { apiGroups: ['apps'] }), {}, false],
+    ['does not match another version', rule(['pods'], { apiVersions: ['v2'] }), {}, false],
+    ['matches any version if the request has none', rule(['pods'], { apiVersions: ['v2'] }), { version: '' }, true],
+    ['does not expand globs in groups', rule(['pods'], { apiGroups: ['*.io'] }), { group: 'x.io' }, false],
+    ['matches a Pod with scope Namespaced', rule(['*'], { scope: 'Namespaced' }), {}, true],
+    ['does not match a Pod with scope Cluster', rule(['*'], { scope: 'Cluster' }), {}, false],
     [
-      'namespaces are cluster-scoped',
+      'does not match a Namespace with scope Namespaced',
       rule(['*'], { scope: 'Namespaced' }),
       { resource: 'namespaces' },
       false,
     ],
-    ['namespaces are cluster-scoped', rule(['*'], { scope: 'Cluster' }), { resource: 'namespaces' }, true],
-    ['unknown scope', rule(['*'], { scope: 'scopeValue' }), {}, false],
+    ['matches a Namespace with scope Cluster', rule(['*'], { scope: 'Cluster' }), { resource: 'namespaces' }, true],
+    ['does not match with an unknown scope', rule(['*'], { scope: 'scopeValue' }), {}, false],
   ])('%s', (_name, testRule, overrides, matches) => {
     expect(ruleMatches(testRule, { ...request, ...overrides })).toBe(matches)
   })
@@ -95,7 +95,7 @@ describe('describeRules', () => {
     [[rule(['pods'], { operations: ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] })], 'any operation on pods'],
     [[], ''],
     [[rule(['pods'], { operations: ['operationsValue'] })], 'operationsValue pods'],
-  ])('%#', (rules, expected) => {
+  ])('describes %j as "%s"', (rules, expected) => {
     expect(describeRules(rules)).toBe(expected)
   })
 

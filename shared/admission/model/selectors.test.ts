@@ -20,7 +20,7 @@ describe('selector descriptions', () => {
     [undefined, 'all namespaces'],
     [{}, 'all namespaces'],
     [{ matchLabels: {} }, 'all namespaces'],
-    ['nonsense', 'all namespaces'],
+    ['not an object', 'all namespaces'],
     [expression('team', 'In', 'shop', 'payments'), 'namespaces with team in (shop, payments)'],
     [expression(name, 'NotIn', 'kube-system'), 'all namespaces except kube-system'],
     [expression(name, 'In', 'a'), 'namespace a'],
@@ -67,7 +67,7 @@ describe('selector matching', () => {
     [expression('a', 'Exists'), { a: '' }, true],
     [expression('constructor', 'Exists'), {}, false],
     [expression('__proto__', 'Exists'), {}, null],
-  ])('%j on %j is %s', (selector, labels, result) => {
+  ])('matching selector %j against labels %j returns %s', (selector, labels, result) => {
     expect(selectorMatches(readSelector(selector), labels)).toBe(result)
   })
 })

@@ -1,4 +1,4 @@
-import { forbidden as forbiddenStatus } from '#shared/apiserver/plugins/statuses.ts'
+import { forbidden } from '#shared/apiserver/plugins/statuses.ts'
 import type { TraceRequest, TraceStatus } from '#shared/apiserver/request/types.ts'
 import type { GroupVersionKind } from '#shared/kube/index.ts'
 
@@ -16,7 +16,7 @@ export const badRequest = (message: string): TraceStatus => ({ code: 400, reason
 
 /** A 403 that uses the request's name, or no name if it is empty. */
 export function forbiddenNamed({ resource, name }: TraceRequest, detail: string): TraceStatus {
-  return forbiddenStatus(resource, name, detail)
+  return forbidden(resource, name, detail)
 }
 
 /** Formats a kind as `apps/v1, Kind=Deployment`, or `/v1, Kind=Pod` for the core group. */

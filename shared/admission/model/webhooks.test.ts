@@ -91,8 +91,8 @@ describe('clientConfig', () => {
     [{ url: null }, 'neither', ''],
     [{ url: 'https://e.test', service }, 'both', 'https://e.test'],
     [undefined, 'neither', ''],
-    ['nonsense', 'neither', ''],
-  ])('%j is %s', (clientConfig, type, address) => {
+    ['not an object', 'neither', ''],
+  ])('parses %j as type %s', (clientConfig, type, address) => {
     const [webhook] = readWebhooks(mutating('m', { clientConfig }))
     expect(webhook?.client.type).toBe(type)
     expect(webhook === undefined ? '' : getWebhookUrl(webhook)).toBe(address)

@@ -19,7 +19,7 @@ export type Failure =
   | { readonly type: 'helmRemovedApi'; readonly api: string }
   | { readonly type: 'timeout' | 'helmPending' | 'helmFailed' }
 
-const webhook = (name: string): Attribution => ({
+const byWebhook = (name: string): Attribution => ({
   // The message does not say whether the webhook is mutating or validating.
   phase: 'validatingWebhook',
   kind: 'webhook',
@@ -59,10 +59,10 @@ const denialPatterns: readonly MessagePattern[] = [
   ],
   [
     /admission webhook "([^"]+)" (?:denied the request|does not support dry run)/,
-    ([name = '']) => webhook(name),
+    ([name = '']) => byWebhook(name),
   ],
-  [/failed calling webhook "([^"]+)"/, ([name = '']) => webhook(name)],
-  [/^admission webhook "([^"]+)" /, ([name = '']) => webhook(name)],
+  [/failed calling webhook "([^"]+)"/, ([name = '']) => byWebhook(name)],
+  [/^admission webhook "([^"]+)" /, ([name = '']) => byWebhook(name)],
   [
     /ValidatingAdmissionPolicy '([^']+)' with binding '([^']+)' denied request/,
     ([policy = '', binding]) => validatingPolicy(policy, binding),
@@ -158,18 +158,18 @@ export function matchesAttribution(step: TraceStep, attribution: Attribution): b
   )
 }
 
-export function attributionOf({ phase, kind, name, webhook: hook, binding }: TraceStep): Attribution {
+export function attributionOf({ phase, kind, name, webhook, binding }: TraceStep): Attribution {
   return {
     phase,
     kind,
     name,
-    ...(hook === undefined ? {} : { webhook: hook }),
+    ...(webhook === undefined ? {} : { webhook }),
     ...(binding === undefined ? {} : { binding }),
   }
 }
 
-export function formatAttribution({ phase, kind, name, webhook: hook, binding }: Attribution): string {
-  if (hook !== undefined) return `webhook ${hook}`
+export function formatAttribution({ phase, kind, name, webhook, binding }: Attribution): string {
+  if (webhook !== undefined) return `webhook ${webhook}`
   if (phase === 'authorization') return 'authorization'
   if (phase === 'schema') return 'schema validation'
   return [kind, name, binding === undefined ? '' : `with binding ${binding}`]

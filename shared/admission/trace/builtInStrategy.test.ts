@@ -38,7 +38,7 @@ function prepare(
   const kind = cluster.served.resources.find(candidate => candidate.resource === resource)?.kind ?? ''
   const withTypeMeta = (body: object): JsonObject => json({ apiVersion, kind, ...body })
   const request = createRequest({
-    ...{ resource: { group, version, resource }, kind: { group, version, kind } },
+    resource: { group, version, resource }, kind: { group, version, kind },
     object: withTypeMeta(object),
     ...overrides,
     ...(overrides.oldObject == null
@@ -99,7 +99,7 @@ describe('create', () => {
 describe('update', () => {
   it('keeps the stored status, even if it is absent', () => {
     expect(prepare('apps/v1', 'deployments', submitted, { oldObject })).toMatchObject({
-      ...{ spec: submitted.spec, status: old.status, metadata: submitted.metadata },
+      spec: submitted.spec, status: old.status, metadata: submitted.metadata,
     })
     const withoutStatus = json({ spec: {} })
     expect(prepare('apps/v1', 'daemonsets', submitted, { oldObject: withoutStatus })).not.toHaveProperty(
@@ -132,12 +132,12 @@ describe('update', () => {
       spec: { maxReplicas: 2, scaleTargetRef: { kind: 'Deployment', name: 'd' } },
       status,
     })
-    const updated = createHpa({ own: '1' }, { currentReplicas: 5, desiredReplicas: 5 })
+    const updated = createHpa({ team: 'shop' }, { currentReplicas: 5, desiredReplicas: 5 })
     const before = json(createHpa({ [annotation]: conditions }, { currentReplicas: 1, desiredReplicas: 1 }))
     const result = prepare('autoscaling/v1', 'horizontalpodautoscalers', updated, { oldObject: before })
     expect(result).toMatchObject({
       apiVersion: 'autoscaling/v1',
-      metadata: { annotations: { own: '1', [annotation]: expect.stringContaining('AbleToScale') } },
+      metadata: { annotations: { team: 'shop', [annotation]: expect.stringContaining('AbleToScale') } },
       status: { currentReplicas: 1 },
     })
     const fresh = createHpa({ [annotation]: conditions }, { currentReplicas: 5, desiredReplicas: 5 })

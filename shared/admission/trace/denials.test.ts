@@ -6,7 +6,7 @@ import { findDenials } from './denials.ts'
 
 // Messages in the API server's format. test/live/pastedErrors.test.ts gets them from a real server.
 const policyDenial = `deployments.apps "web" is forbidden: ValidatingAdmissionPolicy 'limits' with binding 'limits-prod' denied request: replicas must be <= 5`
-const webhookDenial = 'admission webhook "check.example.com" denied the request: no'
+const webhookDenial = 'admission webhook "check.example.com" denied the request: missing label'
 const quotaDenial =
   'pods "a" is forbidden: exceeded quota: compute, requested: pods=1, used: pods=2, limited: pods=2'
 const messages = [
@@ -74,7 +74,7 @@ describe('findDenials', () => {
   })
 
   it('finds several errors and warnings in order', () => {
-    const warning = `Warning: Validation failed for ValidatingAdmissionPolicy 'w' with binding 'b': careful`
+    const warning = `Warning: Validation failed for ValidatingAdmissionPolicy 'w' with binding 'b': image has no tag`
     const denials = findDenials([warning, policyDenial, quotaDenial, webhookDenial].join('\n'))
     expect(
       denials.map(({ attribution, isWarning }) => [attribution.webhook ?? attribution.name, isWarning]),
@@ -112,7 +112,7 @@ describe('findDenials', () => {
   it('does not strip a prefix that similar errors share', () => {
     const denials = findDenials(flux(quotaDenial) + flux(quotaDenial))
     expect(denials.map(({ namespace }) => namespace)).toEqual(['shop', 'shop'])
-    expect(findDenials(`${webhookDenial}\n[c1] a\n[c2] b`)[0]?.message).toBe('no [c1] a [c2] b')
+    expect(findDenials(`${webhookDenial}\n[c1] a\n[c2] b`)[0]?.message).toBe('missing label [c1] a [c2] b')
   })
 
   it('finds every group in a discovery failure', () => {
@@ -170,7 +170,7 @@ describe('matchRules', () => {
     ['owner bob is unknown', ['validations[7]']],
     ['too small', ['validations[8]']],
     ['failed to configure binding: no params found', []],
-  ])('%s', (message, expected) => {
+  ])('attributes "%s" to %j', (message, expected) => {
     expect(matchedPaths(message)).toEqual(expected)
   })
 

@@ -8,23 +8,23 @@ const web: JsonObject = {
 }
 
 it.each([
-  ['a field', { ...web, spec: { ...(web.spec as object), replicas: 3 } }, 'Changes spec.replicas.'],
+  ['describes a changed field', { ...web, spec: { ...(web.spec as object), replicas: 3 } }, 'Changes spec.replicas.'],
   [
-    'items by their names',
-    { ...web, spec: { replicas: 1, containers: [{ name: 'web', image: 'b' }, { name: 'side' }] } },
-    'Adds spec.containers[name=side]. Changes spec.containers[name=web].image.',
+    'identifies list items by name',
+    { ...web, spec: { replicas: 1, containers: [{ name: 'web', image: 'b' }, { name: 'proxy' }] } },
+    'Adds spec.containers[name=proxy]. Changes spec.containers[name=web].image.',
   ],
   [
-    'three changes and a count of the rest',
+    'lists three changes and counts the rest',
     { metadata: { name: 'web', labels: { a: '1', b: '2', c: '3', d: '4', app: 'web' } }, spec: web.spec },
     'Adds metadata.labels.a, metadata.labels.b and metadata.labels.c. Makes 1 more change.',
   ],
   [
-    'equal number and bigint values',
+    'lists no field if a number becomes an equal bigint',
     { ...web, spec: { ...(web.spec as object), replicas: 1n } },
     'Changes the object.',
   ],
-])('describes a mutation: %s', (_name, after, sentence) => {
+])('%s', (_name, after, sentence) => {
   expect(describeMutation(web, after as JsonObject)).toBe(sentence)
 })
 

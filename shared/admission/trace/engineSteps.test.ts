@@ -9,7 +9,7 @@ const validatingPolicy = (name: string, expression: string, spec: object = {}): 
   createObject('policies.kyverno.io/v1', 'ValidatingPolicy', name, {
     spec: {
       matchConstraints: { resourceRules: [rule()] },
-      validations: [{ expression, message: 'No.' }],
+      validations: [{ expression, message: 'Invalid value.' }],
       ...spec,
     },
   })
@@ -33,7 +33,7 @@ test('reports the policy and field that caused a denial', () => {
     validatingPolicy('b', 'true'),
   ])
   expect(result.verdict).toBe('denied')
-  expect(result.status?.message).toMatch(/denied the request: Policy a failed: No\.$/)
+  expect(result.status?.message).toMatch(/denied the request: Policy a failed: Invalid value\.$/)
   expect(webhookStep(result)?.children).toMatchObject([
     {
       outcome: 'denied',

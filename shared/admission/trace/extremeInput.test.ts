@@ -196,7 +196,7 @@ describe('deeply nested input', () => {
   it.each([
     ['of objects', nested(depth, a => ({ a }))],
     ['of lists', nested(depth, a => [a])],
-  ])('handles data made %s', (name, data) => {
+  ])('handles deep nesting %s', (name, data) => {
     const objects = [
       ...denyPolicy('object == oldObject || object.data != dyn([])'),
       mutatingPolicy('m', '[JSONPatch{op: "add", path: "/data/z", value: object.data}]'),
@@ -309,9 +309,9 @@ describe('special names and characters', () => {
         paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
         variables: [
           { name, expression: '1' },
-          { name: 'fine', expression: `object.metadata.labels[${JSON.stringify(name)}]` },
+          { name: 'valid', expression: `object.metadata.labels[${JSON.stringify(name)}]` },
         ],
-        validations: [{ expression: `has(object.metadata.labels.${name}) && variables.fine == "x"` }],
+        validations: [{ expression: `has(object.metadata.labels.${name}) && variables.valid == "x"` }],
         matchConditions: [{ name, expression: `${JSON.stringify(name)} in object.metadata.labels` }],
         matchConstraints: { resourceRules: [rule()], objectSelector: { matchLabels: labels } },
       }),
@@ -342,10 +342,10 @@ describe('special names and characters', () => {
         variables: [{ name: text, expression: text }],
       }),
       binding(text),
-      policy('fine', {
+      policy('valid', {
         validations: [{ expression: 'object.data.a != object.data.a', messageExpression: 'object.data.a' }],
       }),
-      binding('fine'),
+      binding('valid'),
       webhooks('Mutating', text, { name: text, matchConditions: [{ name: text, expression: text }] }),
     ]
     const result = timedTrace(text, objects, {

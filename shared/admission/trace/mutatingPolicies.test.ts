@@ -36,7 +36,7 @@ const patch = (op: string, path: string, value: string): string =>
 const addLabel = (name: string, value = "'1'"): string => patch('add', `/metadata/labels/${name}`, value)
 const labelsOf = (result: ReturnType<typeof trace>) =>
   (result.objects.at(-1)?.metadata as { labels?: object } | undefined)?.labels
-const failingExpression = addLabel('b', 'string(object.metadata.annotations.none)')
+const failingExpression = addLabel('b', 'string(object.metadata.annotations.missing)')
 const failure = (name = 'p'): string =>
   `policy '${name}' with binding '${name}-b' denied request: expression '${failingExpression}' resulted in error: no such key: annotations`
 
@@ -119,7 +119,7 @@ describe('mutations', () => {
   it.each([
     ['none', 'denied', 503, 'Resource kind /v1, Kind=ConfigMap not found.'],
     ['loading', 'unknown', undefined, undefined],
-  ] as const)('without a schema (%s): %s', (state, verdict, code, message) => {
+  ] as const)('with schema state "%s", returns the verdict %s', (state, verdict, code, message) => {
     const schema = (): SchemaLookup => ({ state })
     const apply = {
       patchType: 'ApplyConfiguration',
@@ -187,14 +187,14 @@ describe('multiple policies', () => {
 })
 
 describe('configuration errors', () => {
-  const paramKind = { paramKind: { apiVersion: 'nope.example.com/v1', kind: 'Nope' } }
+  const paramKind = { paramKind: { apiVersion: 'missing.example.com/v1', kind: 'Missing' } }
 
   it('are reported as Forbidden, without a binding name', () => {
     expect(trace([mutatingPolicy('p', addLabel('x'), paramKind)]).status).toMatchObject({
       code: 403,
       reason: 'Forbidden',
       message:
-        "policy 'p' denied request: failed to configure policy: failed to find resource referenced by paramKind: 'nope.example.com/v1, Kind=Nope'",
+        "policy 'p' denied request: failed to configure policy: failed to find resource referenced by paramKind: 'missing.example.com/v1, Kind=Missing'",
     })
   })
 

@@ -36,7 +36,7 @@ const crd: KubeObject = {
       ['v1', {}],
       ['v2', { default: 4 }],
     ].map(([name, depth]) => ({
-      ...{ name, served: true, storage: name === 'v1', subresources: { status: {} } },
+      name, served: true, storage: name === 'v1', subresources: { status: {} },
       schema: { openAPIV3Schema: createSchema(depth as object) },
     })),
   },
@@ -44,8 +44,8 @@ const crd: KubeObject = {
 
 const thing = (fields: object = {}): NonNullable<TraceRequest['object']> =>
   json({
-    ...{ apiVersion: 'example.com/v1', kind: 'Thing' },
-    ...{ metadata: { name: 'a', namespace: 'shop' }, spec: { size: 1 }, ...fields },
+    apiVersion: 'example.com/v1', kind: 'Thing',
+    metadata: { name: 'a', namespace: 'shop' }, spec: { size: 1 }, ...fields,
   })
 const request: Partial<TraceRequest> = {
   resource: { group: 'example.com', version: 'v1', resource: 'things' },
@@ -76,7 +76,7 @@ function trace(
 it('applies only the defaults of the webhook’s matched version after a patch', () => {
   const patched = (path: string, op = 'add'): ClusterOptions => ({
     responses: {
-      'h0.m.example.com': { type: 'answered', allowed: true, patch: [{ op, path, value: { hooked: '1' } }] },
+      'h0.m.example.com': { type: 'answered', allowed: true, patch: [{ op, path, value: { injected: '1' } }] },
     },
   })
   const hook = (version: string): KubeObject =>
@@ -90,7 +90,7 @@ it('applies only the defaults of the webhook’s matched version after a patch',
 })
 
 it('shows submitted labels to a status mutation but does not store them', () => {
-  const expression = "[JSONPatch{op: 'add', path: '/status/by', value: object.metadata.labels.tier}]"
+  const expression = "[JSONPatch{op: 'add', path: '/status/tier', value: object.metadata.labels.tier}]"
   const result = trace(
     [
       mutatingPolicy('p', expression, {
@@ -99,21 +99,21 @@ it('shows submitted labels to a status mutation but does not store them', () => 
       mutatingBinding('p'),
     ],
     {
-      ...{ operation: 'UPDATE', verb: 'patch', subresource: 'status', oldObject: thing() },
+      operation: 'UPDATE', verb: 'patch', subresource: 'status', oldObject: thing(),
       object: thing({
-        ...{ metadata: { name: 'a', namespace: 'shop', labels: { tier: 'db' } } },
-        ...{ spec: { size: 9 }, status: {} },
+        metadata: { name: 'a', namespace: 'shop', labels: { tier: 'db' } },
+        spec: { size: 9 }, status: {},
       }),
     },
   )
   expect(result.verdict).toBe('allowed')
-  expect(result.objects.at(-1)).toMatchObject({ spec: { size: 1 }, status: { by: 'db' } })
+  expect(result.objects.at(-1)).toMatchObject({ spec: { size: 1 }, status: { tier: 'db' } })
   expect(result.objects.at(-1)?.metadata).not.toHaveProperty('labels')
 })
 
 it('accepts a JSON patch but not an apply configuration for a Scale', () => {
   const scale: Partial<TraceRequest> = {
-    ...{ operation: 'UPDATE', verb: 'update', subresource: 'scale' },
+    operation: 'UPDATE', verb: 'update', subresource: 'scale',
     resource: { group: 'apps', version: 'v1', resource: 'deployments' },
     kind: { group: 'autoscaling', version: 'v1', kind: 'Scale' },
     object: json({ apiVersion: 'autoscaling/v1', kind: 'Scale', spec: { replicas: 5 } }),
@@ -136,8 +136,8 @@ it('accepts a JSON patch but not an apply configuration for a Scale', () => {
       "policy 'p' with binding 'p-b' denied request: error applying patch: failed to convert patch object to typed object: no corresponding type for autoscaling/v1, Kind=Scale",
   })
   const expression = "[JSONPatch{op: 'replace', path: '/spec/replicas', value: 2}]"
-  const patched = mutatingPolicy('p', expression, { matchConstraints })
-  expect(trace([patched, mutatingBinding('p')], scale).objects.at(-1)).toMatchObject({
+  const patchPolicy = mutatingPolicy('p', expression, { matchConstraints })
+  expect(trace([patchPolicy, mutatingBinding('p')], scale).objects.at(-1)).toMatchObject({
     spec: { replicas: 2 },
   })
 })

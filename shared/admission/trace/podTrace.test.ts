@@ -78,11 +78,11 @@ it('has no definite Pod verdict while a webhook may change a new template', () =
 })
 
 it('does not trace a Pod for a denied workload, a deletion or a subresource', () => {
-  const denyingPolicy = policy('no', {
+  const denyingPolicy = policy('deny-all', {
     matchConstraints: { resourceRules: onDeployments },
     validations: [{ expression: 'false' }],
   })
-  expect(trace([denyingPolicy, binding('no')]).pods).toBeUndefined()
+  expect(trace([denyingPolicy, binding('deny-all')]).pods).toBeUndefined()
   expect(trace([], { operation: 'DELETE', object: null, oldObject: deployment }).pods).toBeUndefined()
   expect(
     trace([], { operation: 'UPDATE', subresource: 'status', oldObject: deployment }).pods,

@@ -13,6 +13,6 @@ it('drops the namespace of a cluster-scoped object', () => {
 it('drops managedFields only if they are invalid', () => {
   const entry = { manager: 'm', operation: 'Update', fieldsType: 'FieldsV1', fieldsV1: {} }
   expect(normalizeMetadata({ managedFields: [entry] })).toEqual({ managedFields: [entry] })
-  expect(normalizeMetadata({ managedFields: [entry, { ...entry, operation: 'Guess' }] })).toEqual({})
+  expect(normalizeMetadata({ managedFields: [entry, { ...entry, operation: 'Invalid' }] })).toEqual({})
   expect(normalizeMetadata({ managedFields: [null] })).toEqual({})
 })

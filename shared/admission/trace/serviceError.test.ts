@@ -18,7 +18,7 @@ const slice = (ready: boolean): KubeObject =>
     metadata: { name: 's-1', namespace: 'ops', labels: { 'kubernetes.io/service-name': 's' } },
     endpoints: [{ addresses: ['10.0.0.1'], conditions: { ready } }],
   }) as KubeObject
-const error = { kind: 'denied' as const, message: 'no' }
+const error = { kind: 'denied' as const, message: 'forbidden' }
 
 interface Scenario {
   readonly objects: readonly KubeObject[]

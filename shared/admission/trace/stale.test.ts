@@ -32,7 +32,7 @@ it('reports which kinds are stale and since when', () => {
 it('omits the warning for current data', () => {
   const trace = traceRequest(request, createClusterState())
   expect('staleSince' in trace).toBe(false)
-  expect(trace.assumptions.join(' ')).not.toContain('connection')
+  expect(trace.assumptions.join(' ')).not.toMatch(/connection/i)
 })
 
 it('lists the first few kinds and the earliest time', () => {

@@ -25,7 +25,7 @@ const trace = (
 ) =>
   traceRequest(createRequest(request), createClusterState({ objects: [shop, ...objects], ...clusterOptions }))
 
-const error: AppErrorBody = { kind: 'denied', message: 'You may not list webhook configurations.' }
+const error: AppErrorBody = { kind: 'denied', message: 'No permission to list webhook configurations.' }
 
 describe('the verdict', () => {
   it('is allowed if no step denies the request', () => {
@@ -154,7 +154,7 @@ describe('kinds', () => {
     const result = trace([], {
       resource: { ...group, resource: 'validatingwebhookconfigurations' },
       kind: { ...group, kind: configuration.kind },
-      ...{ namespace: '', name: 'w', object: json(configuration) },
+      namespace: '', name: 'w', object: json(configuration),
     })
     expect(result.status).toMatchObject({
       code: 422,
@@ -168,7 +168,7 @@ describe('kinds', () => {
     const scale = {
       resource: { group: 'example.com', version: 'v2', resource: 'things' },
       kind: { group: 'autoscaling', version: 'v1', kind: 'Scale' },
-      ...{ subresource: 'scale', operation: 'UPDATE', verb: 'update' },
+      subresource: 'scale', operation: 'UPDATE', verb: 'update',
       object: json({
         apiVersion: 'autoscaling/v1',
         kind: 'Scale',
@@ -201,7 +201,7 @@ describe('writing a webhook configuration', () => {
       kind: { group: 'admissionregistration.k8s.io', version: 'v1', kind: 'ValidatingWebhookConfiguration' },
       namespace: '',
       name,
-      object: json({ ...object, metadata: { name, namespace: 'left-behind' } }),
+      object: json({ ...object, metadata: { name, namespace: 'ignored' } }),
     })
   }
 

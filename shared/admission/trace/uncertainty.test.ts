@@ -13,9 +13,9 @@ import {
 import { traceRequest } from './traceRequest.ts'
 
 const shop = namespaceNamed('shop')
-const unknownMutator = webhooks('Mutating', 'open', {})
+const unknownMutator = webhooks('Mutating', 'injector', {})
 const denyingPolicy = policy('limits', {
-  validations: [{ expression: 'object.data.a == "2"', message: 'no' }],
+  validations: [{ expression: 'object.data.a == "2"', message: 'data.a must be 2' }],
 })
 const findStep = ({ steps }: Trace, name: string): TraceStep | undefined =>
   steps.find(step => step.name === name || step.webhook === name)
@@ -86,7 +86,7 @@ describe('mismatches after an unknown mutation', () => {
     expect(step?.certainty).toBe('unknown')
     expect(step?.outcome).toMatch(/notMatched|skipped/)
     expect(step?.reason).toMatch(
-      / The result could differ because webhook h0\.open\.example\.com in open may have/,
+      / The result could differ because webhook h0\.injector\.example\.com in injector may have/,
     )
   })
 
@@ -100,12 +100,12 @@ describe('mismatches after an unknown mutation', () => {
 })
 
 describe('a policy with no known binding', () => {
-  const error = { kind: 'denied' as const, message: 'bindings may not be listed' }
+  const error = { kind: 'denied' as const, message: 'listing bindings is forbidden' }
 
   it.each<[string, ObjectListState, TraceStep['outcome'], RegExp]>([
     ['known', { state: 'known', items: [], staleSince: null }, 'notMatched', /has no binding/],
     ['loading', { state: 'loading' }, 'unknown', /still loading/],
-    ['unreadable', { state: 'unreadable', error }, 'unknown', /bindings may not be listed/],
+    ['unreadable', { state: 'unreadable', error }, 'unknown', /listing bindings is forbidden/],
     [
       'partially loaded',
       { state: 'known', items: [], staleSince: null, partial: error },
@@ -130,6 +130,6 @@ describe('a policy with no known binding', () => {
 it('ends the validation message with a period before the Warn explanation', () => {
   const result = trace([denyingPolicy, binding('limits', { validationActions: ['Warn'] })])
   expect(findStep(result, 'limits')?.reason).toBe(
-    'no. The request is still allowed because the binding’s validationActions (Warn) do not include Deny.',
+    'data.a must be 2. The request is still allowed because the binding’s validationActions (Warn) do not include Deny.',
   )
 })

@@ -91,7 +91,7 @@ describe('validation results', () => {
     ['string(object.data.none)', 'm'],
     [`'${'x'.repeat(5121)}'`, 'm'],
     ["string(authorizer.path('/x').check('get').allowed())", 'm'],
-  ])('messageExpression %s', (messageExpression, message) => {
+  ])('uses messageExpression only if it yields a valid message (case %#)', (messageExpression, message) => {
     expect(outcome(validationSpec({ expression: 'false', message: ' m ', messageExpression }))[2]).toBe(
       denied(message),
     )
@@ -99,8 +99,8 @@ describe('validation results', () => {
 
   it('falls back to the static message if a message variable uses the authorizer', () => {
     const spec = {
-      variables: [{ name: 'may', expression: "authorizer.path('/x').check('get').allowed()" }],
-      ...validationSpec({ expression: 'false', message: 'm', messageExpression: 'string(variables.may)' }),
+      variables: [{ name: 'isAllowed', expression: "authorizer.path('/x').check('get').allowed()" }],
+      ...validationSpec({ expression: 'false', message: 'm', messageExpression: 'string(variables.isAllowed)' }),
     }
     expect(outcome(spec)[2]).toBe(denied('m'))
   })
@@ -118,7 +118,7 @@ describe('failurePolicy and actions', () => {
       ['allowed', 0, `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'p-b': ${error}`],
     ],
     ['Ignore', ['Deny'], ['allowed', 0, '']],
-  ])('an error under %s with %j', (failurePolicy, validationActions, expected) => {
+  ])('handles an expression error with failurePolicy %s and actions %j', (failurePolicy, validationActions, expected) => {
     expect(outcome(validationSpec(failingExpression, { failurePolicy }), { validationActions })).toEqual(
       expected,
     )
@@ -170,7 +170,7 @@ describe('match conditions', () => {
     [[failingExpression], 'Ignore', 'allowed'],
     [[failingExpression, 'false'], 'Fail', 'allowed'],
     [['namespaceObject == null'], 'Fail', 'denied'],
-  ])('%j under %s: %s', (expressions, failurePolicy, verdict) => {
+  ])('with conditions %j and failurePolicy %s, the request is %s', (expressions, failurePolicy, verdict) => {
     const matchConditions = expressions.map((expression, index) => ({ name: `c${index}`, expression }))
     expect(outcome(validationSpec('false', { matchConditions, failurePolicy }))[0]).toBe(verdict)
   })
@@ -222,7 +222,7 @@ const anyRule = {
 
 describe('parameters', () => {
   it.each([
-    ['without paramKind a reference is ignored', validationSpec('true'), paramRef({ name: 'x' }), 'allowed'],
+    ['ignores paramRef without paramKind', validationSpec('true'), paramRef({ name: 'x' }), 'allowed'],
     ['params is null without a paramRef', validationSpec('params == null', withParamKind), {}, 'allowed'],
     [
       'defaults to the request namespace',
@@ -342,11 +342,11 @@ describe('audit annotations', () => {
     ["'  '", undefined],
     ['null', undefined],
     [`'${'x'.repeat(10_300)}'`, 'x'.repeat(10_240)],
-  ])('%.20s', (expression, value) => {
+  ])('trims, truncates or omits the annotation value (case %#)', (expression, value) => {
     expect(trace([policy('p', annotationSpec(expression)), binding('p')]).auditAnnotations['p/k']).toBe(value)
   })
 
-  it('distinct values of bindings are joined', () => {
+  it('joins the distinct values from several parameters', () => {
     const spec = annotationSpec('params.data.x', withParamKind)
     const bindingConfig = binding('p', paramRef({ selector: {} }))
     const params = [
@@ -361,7 +361,7 @@ describe('audit annotations', () => {
   it.each([
     ['Fail', 'denied'],
     ['Ignore', 'allowed'],
-  ])('an error under %s is %s regardless of validationActions', (failurePolicy, verdict) => {
+  ])('after an error under %s, the request is %s regardless of validationActions', (failurePolicy, verdict) => {
     expect(
       outcome(annotationSpec('string(object.data.none)', { failurePolicy }), {
         validationActions: ['Audit'],

@@ -115,7 +115,7 @@ describe('match conditions', () => {
     [['true', 'true'], 'Fail', ['a 0'], 'allowed'],
     [['true', missing], 'Fail', [], 'denied'],
     [['true', missing], 'Ignore', [], 'allowed'],
-  ])('%j under %s call %j: %s', (expressions, failurePolicy, calls, verdict) => {
+  ])('with conditions %j and failurePolicy %s, calls %j and the request is %s', (expressions, failurePolicy, calls, verdict) => {
     const matchConditions = expressions.map((expression, index) => ({ name: `c${index}`, expression }))
     const result = trace([webhooks('Validating', 'w', hookNamed('a', { matchConditions, failurePolicy }))], {
       a: allow,

@@ -24,13 +24,13 @@ const later = '2026-01-01T00:01:00Z'
 const configMap = (data: Readonly<Record<string, string>>): KubeObject =>
   ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'x' }, data }) as KubeObject
 
-const apply = (live: KubeObject | null, data: Record<string, string>, manager = 'me', force = false) =>
+const apply = (live: KubeObject | null, data: Record<string, string>, manager = 'deployer', force = false) =>
   predictApply({ live, applied: configMap(data), manager, force, shape, now: live === null ? now : later })
 
 it('owns the applied fields on create, except the name', () => {
   expect(apply(null, { a: '1' }).object.metadata.managedFields).toEqual([
     {
-      manager: 'me',
+      manager: 'deployer',
       operation: 'Apply',
       apiVersion: 'v1',
       time: now,
@@ -53,8 +53,8 @@ it('conflicts with another manager unless forced', () => {
     object: live,
     conflicts: [{ path: ['data', 'a'], managers: ['other'] }],
   })
-  const forced = apply(live, { a: '2' }, 'me', true).object
-  expect(createManagerLookup(forced)(['data', 'a'])).toEqual(['me'])
+  const forced = apply(live, { a: '2' }, 'deployer', true).object
+  expect(createManagerLookup(forced)(['data', 'a'])).toEqual(['deployer'])
 })
 
 it('leaves the object and timestamp unchanged on a repeated apply', () => {
@@ -67,20 +67,20 @@ it('takes ownership of the fields that an update changes', () => {
   const updated = predictUpdate({
     live,
     updated: { ...live, data: { a: '3', b: '2' } } as KubeObject,
-    manager: 'me',
+    manager: 'deployer',
     shape,
     now: later,
   })
-  expect(['a', 'b'].flatMap(key => createManagerLookup(updated)(['data', key]))).toEqual(['me', 'other'])
+  expect(['a', 'b'].flatMap(key => createManagerLookup(updated)(['data', key]))).toEqual(['deployer', 'other'])
 })
 
 it('removes a dropped field after migration from client-side apply', () => {
   const live = predictUpdate({
-    ...{ live: null, shape, now, manager: 'kubectl-client-side-apply' },
+    live: null, shape, now, manager: 'kubectl-client-side-apply',
     updated: configMap({ a: '1', b: '2' }),
   })
   expect(apply(live, { a: '1' }).object).toMatchObject({ data: { a: '1', b: '2' } })
-  const migration = { manager: 'me', ownManager: 'gatehouse', shape }
+  const migration = { manager: 'deployer', ownManager: 'gatehouse', shape }
   const migrated = migrateToServerSide(live, migration)
   expect(apply(migrated, { a: '1' }).object).toMatchObject({ data: { a: '1' } })
   expect((apply(migrated, { a: '1' }).object as { data?: object }).data).toEqual({ a: '1' })
@@ -88,9 +88,9 @@ it('removes a dropped field after migration from client-side apply', () => {
 })
 
 it('keeps a released field when it is omitted', () => {
-  const live = releaseFields(apply(null, { a: '1', b: '2' }).object, 'me', [['data', 'b']])
+  const live = releaseFields(apply(null, { a: '1', b: '2' }).object, 'deployer', [['data', 'b']])
   expect(apply(live, { a: '1' }).object.data).toEqual({ a: '1', b: '2' })
-  expect(releaseFields(live, 'me', [['data', 'b']])).toBe(live)
+  expect(releaseFields(live, 'deployer', [['data', 'b']])).toBe(live)
 })
 
 it('builds a minimal apply configuration unless another manager’s field is removed', () => {
@@ -98,7 +98,7 @@ it('builds a minimal apply configuration unless another manager’s field is rem
   const editRequest = (data: Record<string, string>) => ({
     live,
     desired: configMap(data),
-    manager: 'me',
+    manager: 'deployer',
     shape,
   })
   expect(buildApplyConfiguration(editRequest({ a: '9', b: '2', c: '3' }))).toEqual(

@@ -65,7 +65,7 @@ it('converts Events between API groups by renaming fields', () => {
     metadata: { name: 'web.1', namespace: 'shop' },
     involvedObject: { kind: 'Pod', name: 'web' },
     reason: 'Started',
-    message: 'it runs',
+    message: 'Started container web',
     source: { component: 'kubelet' },
     firstTimestamp: '2026-01-02T03:04:05Z',
     lastTimestamp: '2026-01-02T03:04:05Z',
@@ -79,7 +79,7 @@ it('converts Events between API groups by renaming fields', () => {
   expect(result).toMatchObject({
     apiVersion: 'events.k8s.io/v1',
     regarding: { kind: 'Pod', name: 'web' },
-    note: 'it runs',
+    note: 'Started container web',
     reportingController: 'kubelet',
     deprecatedCount: 2,
     deprecatedSource: { component: 'kubelet' },

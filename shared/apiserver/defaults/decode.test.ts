@@ -52,7 +52,7 @@ describe('withDefaults', () => {
   it('drops unknown fields, nulls and empty values, but keeps explicit zeros', () => {
     const { spec, metadata } = decode(deployment, {
       metadata: { labels: {}, creationTimestamp: null, generateName: '' },
-      spec: { replicas: 0, paused: false, nothing: 1, strategy: { type: 'Recreate' } },
+      spec: { replicas: 0, paused: false, unknownField: 1, strategy: { type: 'Recreate' } },
     })
     expect(metadata).toEqual({})
     expect(spec).toMatchObject({ replicas: 0, strategy: { type: 'Recreate' }, selector: null })

@@ -34,7 +34,7 @@ const schemas = {
       },
       finalizers: { type: 'array', items: { type: 'string' }, 'x-kubernetes-list-type': 'set' },
       args: { type: 'array', items: { type: 'string' } },
-      free: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+      schemaless: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
     },
   },
   Selector: {
@@ -99,9 +99,9 @@ describe('mergeApplyConfiguration', () => {
     ['scalars by overwriting', { replicas: 1 }, { replicas: 3 }, { replicas: 3 }],
     [
       'schemaless objects field by field',
-      { free: { a: { b: 1 } } },
-      { free: { a: { c: 2 } } },
-      { free: { a: { b: 1, c: 2 } } },
+      { schemaless: { a: { b: 1 } } },
+      { schemaless: { a: { c: 2 } } },
+      { schemaless: { a: { b: 1, c: 2 } } },
     ],
     [
       'lists while keeping unpatched duplicates',
@@ -156,7 +156,7 @@ describe('mergeApplyConfiguration', () => {
   })
 
   it('fails for an unknown kind', () => {
-    const result = mergeApplyConfiguration(typeMeta as never, {}, { root: 'Nothing', schemas: {} })
+    const result = mergeApplyConfiguration(typeMeta as never, {}, { root: 'UnknownKind', schemas: {} })
     expect(result).toMatchObject({
       type: 'failed',
       message: expect.stringContaining('no corresponding type for apps/v1, Kind=Deployment'),
@@ -183,10 +183,10 @@ describe('deeply nested objects', () => {
   for (let level = 0; level < 20_000; level += 1) deep = { a: deep }
 
   it('do not overflow the stack', () => {
-    const live = { ...typeMeta, metadata: deep, spec: { free: deep } } as never
+    const live = { ...typeMeta, metadata: deep, spec: { schemaless: deep } } as never
     expect(applyJsonPatch(live, [{ op: 'copy', from: '/spec', path: '/copied' }]).type).toBe('patched')
     const schema = { root: 'Deployment', schemas }
-    expect(mergeApplyConfiguration(live, { spec: { free: deep } } as never, schema)).toBeDefined()
+    expect(mergeApplyConfiguration(live, { spec: { schemaless: deep } } as never, schema)).toBeDefined()
     expect(isEqual({ a: deep }, { a: JSON.parse('{"a":1}') })).toBe(false)
   })
 })
@@ -199,7 +199,7 @@ describe('JSON equality', () => {
     [{ a: undefined }, {}, false],
     [{ toString: 1 }, {}, false],
     [null, {}, false],
-  ])('%j and %j: %s', (a, b, isSame) => {
+  ])('isEqual(%j, %j) is %s', (a, b, isSame) => {
     expect(isEqual(a, b)).toBe(isSame)
   })
 })

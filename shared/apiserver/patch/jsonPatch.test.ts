@@ -31,12 +31,12 @@ describe('applyJsonPatch', () => {
       { y: '1', x: null },
     ],
     [
-      'a path is decoded',
+      'unescapes ~0 and ~1 in a path',
       { op: 'add', path: '/metadata/labels/k8s.io~1x~0y', value: '1' },
       { y: '1', 'k8s.io/x~y': '1' },
     ],
     [
-      'a path without its slash loses its first part',
+      'ignores the first segment of a path without a leading slash',
       { op: 'add', path: 'a/metadata/labels', value: {} },
       {},
     ],
@@ -46,7 +46,7 @@ describe('applyJsonPatch', () => {
   })
 
   it.each([
-    ['- appends', { op: 'add', path: '/spec/containers/-', value: 'c' }, [{ name: 'a' }, { name: 'b' }, 'c']],
+    ['the index "-" appends', { op: 'add', path: '/spec/containers/-', value: 'c' }, [{ name: 'a' }, { name: 'b' }, 'c']],
     [
       'an index inserts',
       { op: 'add', path: '/spec/containers/0', value: 'c' },
@@ -59,11 +59,11 @@ describe('applyJsonPatch', () => {
       [{ name: 'a' }, { name: 'b' }, 'c'],
     ],
     [
-      'elements move',
+      'move reorders elements',
       { op: 'move', from: '/spec/containers/0', path: '/spec/containers/1' },
       [{ name: 'b' }, { name: 'a' }],
     ],
-  ])('in lists %s', (_, operation, containers) => {
+  ])('in a list, %s', (_, operation, containers) => {
     expect((applyPatch([operation]) as typeof document).spec.containers).toEqual(containers)
   })
 
@@ -123,7 +123,7 @@ describe('applyJsonPatch', () => {
 
   it('treats null as a value for policies and as absent for webhooks', () => {
     const patch = [
-      { op: 'test', path: '/spec/nothing', value: null },
+      { op: 'test', path: '/spec/missing', value: null },
       { op: 'add', path: '/done', value: true },
     ]
     expect(applyJsonPatch(document, patch)).toMatchObject({ document: { done: true } })

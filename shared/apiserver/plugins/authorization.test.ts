@@ -26,9 +26,9 @@ describe('authorization checks for a request', () => {
       deployment({ subresource: 'x' }),
       [['create', 'x', 'shop']],
     ],
-    ['a PUT', deployment({ operation: 'UPDATE', verb: 'update' }), [['update', 'x', 'shop']]],
+    ['a PUT includes the name', deployment({ operation: 'UPDATE', verb: 'update' }), [['update', 'x', 'shop']]],
     [
-      'a collection',
+      'deletecollection has no name',
       deployment({ operation: 'DELETE', verb: 'deletecollection' }),
       [['deletecollection', '', 'shop']],
     ],
@@ -40,9 +40,9 @@ describe('authorization checks for a request', () => {
         ['create', 'x', 'shop'],
       ],
     ],
-    ['a new namespace', deployment({ ...namespace, namespace: 'x' }), [['create', '', '']]],
+    ['creating a Namespace is cluster-scoped', deployment({ ...namespace, namespace: 'x' }), [['create', '', '']]],
     [
-      'an existing namespace',
+      'deleting a Namespace is checked in that namespace',
       deployment({ ...namespace, namespace: 'x', operation: 'DELETE', verb: 'delete' }),
       [['delete', 'x', 'x']],
     ],

@@ -30,14 +30,14 @@ const rule = (
 /** Creates a cluster that grants these rules to user ada in namespace shop. */
 const clusterGranting = (...rules: readonly JsonObject[]) =>
   createClusterState(
-    ['Role', [{ metadata: { name: 'own', namespace: 'shop' }, rules }]],
+    ['Role', [{ metadata: { name: 'developer', namespace: 'shop' }, rules }]],
     ['ClusterRole', [{ metadata: { name: 'view' }, rules: [rule(['get'], ['pods'])] }]],
     [
       'RoleBinding',
       [
         {
           metadata: { name: 'b', namespace: 'shop' },
-          roleRef: { kind: 'Role', name: 'own' },
+          roleRef: { kind: 'Role', name: 'developer' },
           subjects: [{ kind: 'User', name: 'ada' }],
         },
       ],
@@ -103,10 +103,10 @@ describe('privilege escalation prevention', () => {
     )
     const bindRule = rule(['bind'], ['clusterroles'], { apiGroups: [group], resourceNames: ['view'] })
     expect(run(bind('ClusterRole', 'view'), clusterGranting(bindRule)).denied).toBeUndefined()
-    expect(run(bind('Role', 'gone')).denied).toEqual({
+    expect(run(bind('Role', 'missing')).denied).toEqual({
       code: 404,
       reason: 'NotFound',
-      message: 'rolebindings.rbac.authorization.k8s.io "gone" not found',
+      message: 'rolebindings.rbac.authorization.k8s.io "missing" not found',
     })
   })
 

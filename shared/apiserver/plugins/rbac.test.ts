@@ -30,19 +30,19 @@ describe('ruleAllows', () => {
     ...overrides,
   })
   it.each([
-    ['pods', rule(['pods']), resourceQuery('get'), true],
-    ['another verb', rule(['pods']), resourceQuery('delete'), false],
-    ['verb *', rule(['pods'], { verbs: ['*'] }), resourceQuery('delete'), true],
-    ['another group', rule(['pods'], { apiGroups: ['apps'] }), resourceQuery('get'), false],
-    ['group *', rule(['pods'], { apiGroups: ['*'] }), resourceQuery('get'), true],
+    ['a listed resource and verb match', rule(['pods']), resourceQuery('get'), true],
+    ['another verb does not match', rule(['pods']), resourceQuery('delete'), false],
+    ['* matches any verb', rule(['pods'], { verbs: ['*'] }), resourceQuery('delete'), true],
+    ['another group does not match', rule(['pods'], { apiGroups: ['apps'] }), resourceQuery('get'), false],
+    ['* matches any group', rule(['pods'], { apiGroups: ['*'] }), resourceQuery('get'), true],
     ['* matches subresources', rule(['*']), resourceQuery('get', { subresource: 'log' }), true],
     ['pods does not match subresources', rule(['pods']), resourceQuery('get', { subresource: 'log' }), false],
-    ['pods/log', rule(['pods/log']), resourceQuery('get', { subresource: 'log' }), true],
+    ['pods/log matches the log subresource', rule(['pods/log']), resourceQuery('get', { subresource: 'log' }), true],
     ['pods/* is not a wildcard', rule(['pods/*']), resourceQuery('get', { subresource: 'log' }), false],
-    ['*/log', rule(['*/log']), resourceQuery('get', { subresource: 'log' }), true],
+    ['*/log matches the log subresource', rule(['*/log']), resourceQuery('get', { subresource: 'log' }), true],
     ['*/log does not match the main resource', rule(['*/log']), resourceQuery('get'), false],
-    ['a name', rule(['pods'], { resourceNames: ['a'] }), resourceQuery('get', { name: 'a' }), true],
-    ['another name', rule(['pods'], { resourceNames: ['a'] }), resourceQuery('get', { name: 'b' }), false],
+    ['a listed name matches', rule(['pods'], { resourceNames: ['a'] }), resourceQuery('get', { name: 'a' }), true],
+    ['another name does not match', rule(['pods'], { resourceNames: ['a'] }), resourceQuery('get', { name: 'b' }), false],
     [
       'resourceNames does not match an unnamed request',
       rule(['pods'], { resourceNames: ['a'] }),
@@ -56,10 +56,10 @@ describe('ruleAllows', () => {
       false,
     ],
     ['a resource rule does not match paths', rule(['*']), pathQuery('/healthz'), false],
-    ['any path', { verbs: ['get'], nonResourceURLs: ['*'] }, pathQuery('/healthz'), true],
-    ['a path prefix', { verbs: ['get'], nonResourceURLs: ['/api/*'] }, pathQuery('/api/v1'), true],
+    ['* matches any path', { verbs: ['get'], nonResourceURLs: ['*'] }, pathQuery('/healthz'), true],
+    ['/api/* matches paths under /api/', { verbs: ['get'], nonResourceURLs: ['/api/*'] }, pathQuery('/api/v1'), true],
     ['/api/* does not match /api', { verbs: ['get'], nonResourceURLs: ['/api/*'] }, pathQuery('/api'), false],
-    ['a malformed rule', { verbs: 'get', apiGroups: [1], resources: null }, resourceQuery('get'), false],
+    ['a malformed rule does not match', { verbs: 'get', apiGroups: [1], resources: null }, resourceQuery('get'), false],
   ])('%s', (_, policyRule, query, allowed) => {
     expect(ruleAllows(policyRule, query)).toBe(allowed)
   })
@@ -83,15 +83,15 @@ describe('roles and bindings', () => {
     const cluster = createClusterState(
       ['ClusterRole', [role('view', getPodsRule)]],
       ['Role', [role('r', getPodsRule, 'shop')]],
-      ['ClusterRoleBinding', [binding('everywhere', 'ClusterRole', 'view', { kind: 'Group', name: 'devs' })]],
+      ['ClusterRoleBinding', [binding('devs-view', 'ClusterRole', 'view', { kind: 'Group', name: 'devs' })]],
       ['RoleBinding', [binding('x', 'Role', 'r', user, 'shop')]],
     )
     expect(decideByRbac(cluster, resourceQuery('get'))).toMatchObject({
       result: {
         decision: 'allow',
-        reason: 'RBAC: allowed by ClusterRoleBinding "everywhere" of ClusterRole "view" to Group "devs"',
+        reason: 'RBAC: allowed by ClusterRoleBinding "devs-view" of ClusterRole "view" to Group "devs"',
       },
-      decidedBy: { kind: 'ClusterRoleBinding', name: 'everywhere', field: 'subjects[1]' },
+      decidedBy: { kind: 'ClusterRoleBinding', name: 'devs-view', field: 'subjects[1]' },
     })
     const onlyRole = createClusterState(
       ['Role', [role('r', getPodsRule, 'shop')]],
@@ -152,7 +152,7 @@ describe('roles and bindings', () => {
   it('uses only the stored rules of an aggregated role', () => {
     const aggregated = { metadata: { name: 'view' }, aggregationRule: { clusterRoleSelectors: [{}] } }
     const cluster = createClusterState(
-      ['ClusterRole', [aggregated, role('part', wildcardRule)]],
+      ['ClusterRole', [aggregated, role('aggregate-to-view', wildcardRule)]],
       ['ClusterRoleBinding', [binding('c', 'ClusterRole', 'view', user)]],
     )
     expect(authorizerFromRbac(cluster)(resourceQuery('get'))?.decision).toBe('noOpinion')
@@ -160,13 +160,13 @@ describe('roles and bindings', () => {
 
   it('reports missing roles in the reason', () => {
     const cluster = createClusterState(
-      ['ClusterRoleBinding', [binding('c', 'ClusterRole', 'gone', user)]],
-      ['RoleBinding', [binding('x', 'Role', 'lost', user, 'shop')]],
+      ['ClusterRoleBinding', [binding('c', 'ClusterRole', 'missing-cluster-role', user)]],
+      ['RoleBinding', [binding('x', 'Role', 'missing-role', user, 'shop')]],
     )
     expect(authorizerFromRbac(cluster)(resourceQuery('get'))).toEqual({
       decision: 'noOpinion',
       reason:
-        'RBAC: [clusterrole.rbac.authorization.k8s.io "gone" not found, role.rbac.authorization.k8s.io "lost" not found]',
+        'RBAC: [clusterrole.rbac.authorization.k8s.io "missing-cluster-role" not found, role.rbac.authorization.k8s.io "missing-role" not found]',
     })
   })
 

@@ -9,7 +9,7 @@ const workloadGroups = ['', 'apps', 'batch']
  */
 export function podTemplatePath(resource: string, group?: string): readonly string[] | undefined {
   return workloadGroups
-    .filter(candidate => candidate === (group ?? candidate))
+    .filter(candidate => group === undefined || candidate === group)
     .map(candidate => resourceInfo({ group: candidate, resource })?.podTemplate)
     .find(path => path !== undefined)
 }

@@ -7,7 +7,7 @@ it.each([
   ['', deployment],
   ['Deployment', deployment],
   ['Scale', { group: 'autoscaling', version: 'v1', kind: 'Scale' }],
-  ['Odd', { group: 'apps', version: 'v1', kind: 'Odd' }],
+  ['UnknownKind', { group: 'apps', version: 'v1', kind: 'UnknownKind' }],
   ['__proto__', { group: 'apps', version: 'v1', kind: '__proto__' }],
 ])('resolves the group and version of subresource kind %j', (kind, expected) => {
   expect(subresourceKind(deployment, kind)).toEqual(expected)

@@ -211,12 +211,12 @@ describe('finalizers', () => {
     )
 
   it('must be standard or domain-qualified on built-in kinds', () => {
-    expect(validateFinalizers('v1', ['orphan', 'kubernetes', 'example.com/a', 'own'])).toEqual([
-      'metadata.finalizers[3]: Invalid value: "own": name is neither a standard finalizer name nor is it fully qualified',
+    expect(validateFinalizers('v1', ['orphan', 'kubernetes', 'example.com/a', 'cleanup'])).toEqual([
+      'metadata.finalizers[3]: Invalid value: "cleanup": name is neither a standard finalizer name nor is it fully qualified',
     ])
   })
 
   it('may be unqualified on admission configurations', () => {
-    expect(validateFinalizers('admissionregistration.k8s.io/v1', ['own'])).toEqual([])
+    expect(validateFinalizers('admissionregistration.k8s.io/v1', ['cleanup'])).toEqual([])
   })
 })

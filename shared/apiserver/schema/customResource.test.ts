@@ -8,11 +8,11 @@ const messages = (outcome: { readonly errors: readonly { readonly message: strin
 
 describe('decoding a custom resource', () => {
   const custom = createThingKind({
-    known: { type: 'string', default: 'd' },
+    defaulted: { type: 'string', default: 'd' },
     nested: { type: 'object', default: {}, properties: { deep: { type: 'integer', default: 1 } } },
     nullable: { type: 'string', nullable: true, default: 'd' },
     plain: { type: 'string' },
-    free: {
+    schemaless: {
       type: 'object',
       'x-kubernetes-preserve-unknown-fields': true,
       properties: { a: { type: 'object', properties: {} } },
@@ -26,21 +26,21 @@ describe('decoding a custom resource', () => {
   })
 
   it.each([
-    ['applies nested defaults', {}, { known: 'd', nested: { deep: 1 }, nullable: 'd' }],
+    ['applies nested defaults', {}, { defaulted: 'd', nested: { deep: 1 }, nullable: 'd' }],
     [
       'treats a disallowed null as unset',
-      { known: null, plain: null },
-      { known: 'd', nested: { deep: 1 }, nullable: 'd' },
+      { defaulted: null, plain: null },
+      { defaulted: 'd', nested: { deep: 1 }, nullable: 'd' },
     ],
     [
       'keeps null in a nullable field',
       { nullable: null },
-      { known: 'd', nested: { deep: 1 }, nullable: null },
+      { defaulted: 'd', nested: { deep: 1 }, nullable: null },
     ],
     [
       'honors x-kubernetes-preserve-unknown-fields',
-      { free: { b: 1, a: { c: 1 } } },
-      { known: 'd', nested: { deep: 1 }, nullable: 'd', free: { b: 1, a: {} } },
+      { schemaless: { b: 1, a: { c: 1 } } },
+      { defaulted: 'd', nested: { deep: 1 }, nullable: 'd', schemaless: { b: 1, a: {} } },
     ],
   ])('%s', (_, spec, expected) => {
     expect(custom.pruneAndDefault(createThing(spec)).object.spec).toEqual(expected)
@@ -52,14 +52,14 @@ describe('decoding a custom resource', () => {
         {
           list: [{ a: 'x' }, { b: 1 }],
           foo: 1,
-          embedded: { apiVersion: 'v1', kind: 'Pod', more: 1, metadata: { name: 'a' } },
+          embedded: { apiVersion: 'v1', kind: 'Pod', extra: 1, metadata: { name: 'a' } },
         },
         { foo: 1 },
       ),
     )
     expect(problems.map(({ message }) => message)).toEqual([
       'unknown field "metadata.foo"',
-      'unknown field "spec.embedded.more"',
+      'unknown field "spec.embedded.extra"',
       'unknown field "spec.foo"',
       'unknown field "spec.list[1].b"',
     ])
@@ -71,13 +71,13 @@ describe('decoding a custom resource', () => {
   })
 
   it('applies defaults after a mutation but prunes only on storage', () => {
-    const mutated = createThing({ plain: null, foo: 1, known: null }, { labels: {}, foo: 1 })
+    const mutated = createThing({ plain: null, foo: 1, defaulted: null }, { labels: {}, foo: 1 })
     const defaulted = custom.withDefaults(mutated)
-    expect(defaulted.spec).toEqual({ plain: null, foo: 1, known: 'd', nested: { deep: 1 }, nullable: 'd' })
+    expect(defaulted.spec).toEqual({ plain: null, foo: 1, defaulted: 'd', nested: { deep: 1 }, nullable: 'd' })
     expect(defaulted.metadata).toEqual(mutated.metadata)
     const { object, problem } = custom.roundTrip(defaulted)
     expect(problem).toBeUndefined()
-    expect(object.spec).toEqual({ known: 'd', nested: { deep: 1 }, nullable: 'd' })
+    expect(object.spec).toEqual({ defaulted: 'd', nested: { deep: 1 }, nullable: 'd' })
     expect(object.metadata).toEqual({ name: 't', namespace: 'n' })
   })
 

@@ -11,7 +11,7 @@ const warning = (...versions: readonly object[]) =>
 
 it.each([
   ['not deprecated', [version('v1beta1')], null],
-  ['custom warning', [deprecated({ deprecationWarning: 'go away' })], 'go away'],
+  ['custom warning', [deprecated({ deprecationWarning: 'migrate to v1' })], 'migrate to v1'],
   ['no replacement version', [deprecated()], 'g.example.com/v1beta1 Thing is deprecated'],
   [
     'newer served version',

@@ -22,13 +22,13 @@ describe('string formats', () => {
     ['isbn', ['978-0321751041', '0321751043'], ['0321751044']],
     ['creditcard', ['4111 1111 1111 1111'], ['4111 1111 1111 1112']],
     ['rgbcolor', ['rgb(1, 2,3)'], ['rgb(1,2)']],
-  ])('%s', (format, valid, invalid) => {
+  ])('accepts only valid values for format %s', (format, valid, invalid) => {
     expect(valid.filter(text => matchesFormat(format, text) !== true)).toEqual([])
     expect(invalid.filter(text => matchesFormat(format, text) !== false)).toEqual([])
   })
 
   it.each([
-    [['string'], 'odd', 36, ''],
+    [['string'], 'unknown-format', 36, ''],
     [['string'], 'k8s-short-name', 36, 'k8s-short-name'],
     [['string'], 'k8s-short-name', 34, ''],
     [['integer'], 'int32', 36, 'int32'],

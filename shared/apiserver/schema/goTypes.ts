@@ -94,8 +94,8 @@ function decodeTime(value: unknown): string | null {
     /^(\d{4}-\d{2}-\d{2})T(\d{2}):(\d{2}):(\d{2})(?:[.,]\d+)?(?:Z|[+-]\d{2}:\d{2})$/.exec(value) ?? []
   if (isDate(date) && hours <= '23' && minutes <= '59' && seconds <= '59') return null
   const layout = '2006-01-02T15:04:05Z07:00'
-  const failedElement = /^\d{4}/.test(value) ? null : '2006'
-  return failedElement === null
+  const startsWithYear = /^\d{4}/.test(value)
+  return startsWithYear
     ? `parsing time "${value}" as "${layout}": it is no time of that form`
     : `parsing time "${value}" as "${layout}": cannot parse "${value}" as "2006"`
 }

@@ -10,13 +10,8 @@ function run(name: string, fields: object, old?: object, options: object = {}) {
   const createObject = (part: object) =>
     withDefaults(kind, objectOf({ metadata: { name: 'a' }, ...part })).object
   return validateKind({
-    ...{ kind, schemaName: `io.k8s.api.${kind.group || 'core'}.v1.${name}`, subresource: '', minor: 36 },
-    ...{
-      object: createObject(fields),
-      old: old === undefined ? null : createObject(old),
-      isDryRun: false,
-      isPatch: false,
-    },
+    kind, schemaName: `io.k8s.api.${kind.group || 'core'}.v1.${name}`, subresource: '', minor: 36,
+    object: createObject(fields), old: old === undefined ? null : createObject(old), isDryRun: false, isPatch: false,
     ...options,
   })
 }
@@ -187,7 +182,7 @@ describe('updates', () => {
   it('allows a Pod patch to omit fields that the cluster added', () => {
     const stored = {
       spec: {
-        ...{ nodeName: 'node-1', tolerations: [{ operator: 'Exists' }], volumes: [{ name: 'token' }] },
+        nodeName: 'node-1', tolerations: [{ operator: 'Exists' }], volumes: [{ name: 'token' }],
         containers: [
           { name: 'proxy', image: 'p' },
           { ...container, volumeMounts: [{ name: 'token', mountPath: '/t' }] },

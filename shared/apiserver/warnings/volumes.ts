@@ -66,13 +66,12 @@ function projectedWarnings(projected: Fields, name: string): readonly string[] {
 /** Returns the files that a projected volume source creates. */
 function getProjectedFiles(source: Fields): readonly VolumeFile[] {
   const { configMap, secret, downwardAPI, serviceAccountToken, clusterTrustBundle, podCertificate } = source
-  const items = (projection: unknown): unknown => fieldsOf(projection).items
   if (isMapping(configMap) && Array.isArray(configMap.items))
-    return toFiles(items(configMap), `ConfigMap ${quoted(configMap.name)}`)
+    return toFiles(configMap.items, `ConfigMap ${quoted(configMap.name)}`)
   if (isMapping(secret) && Array.isArray(secret.items))
-    return toFiles(items(secret), `Secret ${quoted(secret.name)}`)
+    return toFiles(secret.items, `Secret ${quoted(secret.name)}`)
   if (isMapping(downwardAPI) && Array.isArray(downwardAPI.items))
-    return toFiles(items(downwardAPI), 'DownwardAPI')
+    return toFiles(downwardAPI.items, 'DownwardAPI')
   if (isMapping(serviceAccountToken))
     return [{ path: stringOf(serviceAccountToken.path), source: 'ServiceAccountToken' }]
   if (isMapping(clusterTrustBundle)) {

@@ -33,7 +33,7 @@ describe('podWarnings', () => {
       { kind: 'constructor', object: json({}), old: null },
       [],
     ],
-  ])('%s', (_name, input, expected) => {
+  ])('returns the API server’s warnings for %s', (_name, input, expected) => {
     const warnings = podWarnings({ ...input, minor: 36 }).filter(
       warning => !warning.startsWith('metadata.name'),
     )
@@ -48,8 +48,8 @@ describe('addressWarnings', () => {
     ['::ffff:1.2.3.4', ['a: non-standard IP address "::ffff:1.2.3.4" is invalid: use "1.2.3.4"']],
     ['FD00::1', ['a: IPv6 address "FD00::1" should be in RFC 5952 canonical format ("fd00::1")']],
     ['fd00::1', []],
-    ['none', []],
-  ])('%s', (text, expected) => {
+    ['not-an-ip', []],
+  ])('warns only about non-canonical IP addresses: %s', (text, expected) => {
     expect(addressWarnings(text, 'a')).toEqual(expected)
   })
 })

@@ -29,7 +29,7 @@ describe('types of expressions', () => {
       "expression of type 'int' cannot be range of a comprehension (must be list, map, or dynamic)",
     ],
     ['[[1], []].exists(x, x)', "expected type 'bool' but found 'list(int)'"],
-  ])('%s: %s', (source, expected) => {
+  ])('type-checking %s yields %s', (source, expected) => {
     expect(typeOf(source)).toBe(expected)
   })
 })

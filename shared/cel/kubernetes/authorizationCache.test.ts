@@ -22,7 +22,7 @@ const resource: AuthorizationQuery = {
 describe('AuthorizationCache', () => {
   it('returns a decision only for an identical query', () => {
     const cache = new AuthorizationCache()
-    const decision = { decision: 'allow', reason: 'it may' } as const
+    const decision = { decision: 'allow', reason: 'allowed by RBAC' } as const
     cache.add(path, decision)
     expect(cache.lookUp({ ...path, subject: { ...ada } })).toBe(decision)
     expect(cache.lookUp({ ...path, verb: 'post' })).toBeUndefined()

@@ -13,7 +13,7 @@ describe('listFunctions', () => {
     ['isSorted', 26, true],
     ['has', 26, true],
     ['transformList', 31, false],
-  ])('%s in 1.%i: %s', (name, minor, isAvailable) =>
+  ])('%s is available in 1.%i: %s', (name, minor, isAvailable) =>
     expect(find(minor, name) !== undefined).toBe(isAvailable),
   )
 

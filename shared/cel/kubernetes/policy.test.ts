@@ -96,7 +96,7 @@ describe('PolicyCompiler', () => {
     const structs = new Map([['T', new Map([['spec', types.int]])]])
     const typed = { provider: createTypeProvider(structs), object: types.struct('T') }
     const policy = new PolicyCompiler({ minor: 36, hasParams: false, typed })
-    expect(policy.compile('validation', 'object.nope == 1').message).toContain("undefined field 'nope'")
+    expect(policy.compile('validation', 'object.missing == 1').message).toContain("undefined field 'missing'")
     expect(policy.compile('validation', 'object.spec == 1').message).toBe('')
     // The API server's type checker does not declare `authorizer.requestResource`.
     expect(
@@ -201,7 +201,7 @@ describe('patches', () => {
   it('convert to JSON', () => {
     const value = patch(
       'applyConfiguration',
-      "Object{spec: Object.spec{replicas: object.spec.replicas + 1, names: ['a'], big: 9007199254740993, ?gone: optional.none()}}",
+      "Object{spec: Object.spec{replicas: object.spec.replicas + 1, names: ['a'], big: 9007199254740993, ?omitted: optional.none()}}",
     )
     if (!(value instanceof ObjectValue)) return expect.unreachable()
     expect(toGoFields(value)).toEqual({

@@ -19,7 +19,7 @@ describe('field name escaping', () => {
     expect(escapeName(name)).toBeNull()
   })
 
-  it.each(['__nope__', 'a__if__', '__namespace__x'])('cannot unescape %s', text => {
+  it.each(['__unknown__', 'a__if__', '__namespace__x'])('cannot unescape %s', text => {
     expect(unescapeName(text)).toBeNull()
   })
 })
@@ -41,7 +41,7 @@ describe('rules', () => {
     const rules = createCompiler(integerObjectSchema)
     expect(rules.rule('self.i')?.error).toBe('cel expression must evaluate to a bool')
     expect(rules.message('self.i')?.error).toBe('messageExpression must evaluate to a string')
-    expect(rules.message('self.nope')?.error).toMatch(/^messageExpression compilation failed: /)
+    expect(rules.message('self.unknown')?.error).toMatch(/^messageExpression compilation failed: /)
   })
 
   it('report whether they use oldSelf', () => {

@@ -15,8 +15,8 @@ import {
 const kind = { group: 'apps', version: 'v1', kind: 'Deployment' }
 const resource = { group: 'apps', version: 'v1', resource: 'deployments' }
 const request = {
-  ...{ kind, resource, requestKind: kind, requestResource: resource, subResource: '', name: 'web' },
-  ...{ namespace: 'shop', operation: 'CREATE', user: { username: 'ada', groups: [] }, dryRun: false },
+  kind, resource, requestKind: kind, requestResource: resource, subResource: '', name: 'web',
+  namespace: 'shop', operation: 'CREATE', user: { username: 'ada', groups: [] }, dryRun: false,
   options: null,
 } as const
 const object = { list: [1, 2], nested: [[1], { a: [null] }], map: { a: { b: null } }, nil: null }
@@ -25,14 +25,14 @@ function evaluate(expression: string, inputObject: unknown = object): Value {
   const policy = new PolicyCompiler({ minor: 36, hasParams: false })
   const compiled = policy.compile('jsonPatch', `[JSONPatch{op: 'add', path: '/x', value: ${expression}}]`)
   const input = {
-    ...{ object: inputObject, oldObject: null, params: null, request, namespaceObject: null },
+    object: inputObject, oldObject: null, params: null, request, namespaceObject: null,
     authorize: () => undefined,
   }
   const group = new EvaluationGroup({ input, variables: policy.variables, budget: 10_000_000 })
   const outcome = group.evaluate(compiled)
   if (outcome.kind !== 'value' || !(outcome.value instanceof ListValue)) throw new Error(compiled.message)
   const [operation] = [...outcome.value]
-  if (!(operation instanceof JsonPatchValue)) throw new Error('no operation')
+  if (!(operation instanceof JsonPatchValue)) throw new Error('expected a JSONPatch operation')
   return operation.value ?? null
 }
 
@@ -121,7 +121,7 @@ describe('a patch value at the top level, in an object field and in a nested lis
       '!json: error calling MarshalJSON for type *structpb.Struct: proto: google.protobuf.Value.number_value: invalid -Inf value',
       '!json: error calling MarshalJSON for type *structpb.Struct: proto: google.protobuf.Value.number_value: invalid -Inf value',
     ],
-  ])('%s', (expression, alone, inField, inList) => {
+  ])('converts %s like the API server', (expression, alone, inField, inList) => {
     expect(toPatchText(expression)).toBe(alone)
     expect(toPatchText(`Object{a: ${expression}}`)).toBe(inField)
     expect(toPatchText(`Object{a: [dyn(${expression})]}`)).toBe(inList)
@@ -141,7 +141,7 @@ describe('concatenated lists', () => {
     ['[dyn(authorizer)] + [1]', '!no such overload'],
     ['[[Object.a{}]] + [[Object.a{}]]', 'panic'],
     ['[Object.a{}] + []', 'panic'],
-  ])('%s', (expression, expected) => expect(toPatchText(expression)).toBe(expected))
+  ])('converting %s yields %s', (expression, expected) => expect(toPatchText(expression)).toBe(expected))
 })
 
 describe('API server panics', () => {
@@ -155,7 +155,7 @@ describe('API server panics', () => {
       "Object{a: duration('1s'), b: {1: 2}}",
       '!fail to convert field "b": map key \'\\x01\' is of type types.Int, not string',
     ],
-  ])('%s', (expression, expected) => expect(toPatchText(expression)).toBe(expected))
+  ])('converting %s yields %s', (expression, expected) => expect(toPatchText(expression)).toBe(expected))
 })
 
 describe('a field of an apply configuration', () => {
@@ -182,7 +182,7 @@ describe('a field of an apply configuration', () => {
     ["'a,b'.split(',')", '[]string', '[a b]', '[]string{"a", "b"}'],
     ["[{'l': 'm'}]", 'map[ref.Val]ref.Val', 'map[l:m]', 'map[ref.Val]ref.Val{"l":"m"}'],
     ["url('http://a/')", '*url.URL', 'http://a/', '(*url.URL)(0xc000000000)'],
-  ])('%s', (expression, type, plain, literal) => {
+  ])('wraps %s as the Go type %s', (expression, type, plain, literal) => {
     const value = fieldValue(expression)
     const foreign = Array.isArray(value) ? value[0] : value
     if (!(foreign instanceof ForeignValue)) return expect.unreachable()

@@ -32,10 +32,10 @@ describe('the authorizer', () => {
       "authorizer.group('apps').resource('deployments').subresource('scale').namespace('shop').name('web').fieldSelector('a=b').labelSelector('c').check('get').reason()",
       query => {
         queries.push(query)
-        return { decision: 'deny', reason: 'no' }
+        return { decision: 'deny', reason: 'denied by policy' }
       },
     )
-    expect(result).toBe('no')
+    expect(result).toBe('denied by policy')
     expect(cost).toBeGreaterThan(350_000)
     const resource = { group: 'apps', resource: 'deployments', subresource: 'scale', namespace: 'shop' }
     expect(queries).toEqual([
@@ -62,10 +62,10 @@ describe('the authorizer', () => {
 
   it('treats noOpinion as not allowed and exposes the error', () => {
     const failing = "authorizer.path('/x').check('get')"
-    const response: AuthorizationResult = { decision: 'noOpinion', reason: '', error: 'it broke' }
+    const response: AuthorizationResult = { decision: 'noOpinion', reason: '', error: 'webhook timed out' }
     expect(evaluate(`${failing}.allowed()`, () => response).result).toBe(false)
     expect(evaluate(`${failing}.errored()`, () => response).result).toBe(true)
-    expect(evaluate(`${failing}.error()`, () => response).result).toBe('it broke')
+    expect(evaluate(`${failing}.error()`, () => response).result).toBe('webhook timed out')
   })
 
   it('throws for a missing decision, even inside a logical operator', () => {

@@ -54,17 +54,17 @@ function isLoopback({ bytes }: Address): boolean {
   return bytes.slice(0, 15).every(byte => byte === 0) && bytes[15] === 1
 }
 
-const isMulticast = ({ bytes: [first = 0, ...rest] }: Address): boolean =>
-  rest.length === 3 ? (first & 0xf0) === 0xe0 : first === 0xff
+const isMulticast = ({ bytes }: Address): boolean =>
+  bytes.length === 4 ? ((bytes[0] ?? 0) & 0xf0) === 0xe0 : bytes[0] === 0xff
 
-function isLinkLocalMulticast({ bytes: [first = 0, second = 0, third = 0, ...rest] }: Address): boolean {
-  if (rest.length === 1) return first === 224 && second === 0 && third === 0
-  return first === 0xff && (second & 0x0f) === 0x02
+function isLinkLocalMulticast({ bytes }: Address): boolean {
+  if (bytes.length === 4) return bytes[0] === 224 && bytes[1] === 0 && bytes[2] === 0
+  return bytes[0] === 0xff && ((bytes[1] ?? 0) & 0x0f) === 0x02
 }
 
-function isLinkLocalUnicast({ bytes: [first = 0, second = 0, ...rest] }: Address): boolean {
-  if (rest.length === 2) return first === 169 && second === 254
-  return first === 0xfe && (second & 0xc0) === 0x80
+function isLinkLocalUnicast({ bytes }: Address): boolean {
+  if (bytes.length === 4) return bytes[0] === 169 && bytes[1] === 254
+  return bytes[0] === 0xfe && ((bytes[1] ?? 0) & 0xc0) === 0x80
 }
 
 function isGlobalUnicast(address: Address): boolean {

@@ -7,7 +7,7 @@ const object = {
   name: 'web',
   containers: [
     { name: 'web', image: 'registry/web:1' },
-    { name: 'side', image: 'other/side:2', ports: [80, 443] },
+    { name: 'sidecar', image: 'other/sidecar:2', ports: [80, 443] },
   ],
 }
 
@@ -23,7 +23,7 @@ it.each([
   ["object.replicas > 9 || object.name == 'web'", `object.replicas > 9 || object.name ("web") == 'web'`],
   [
     "object.containers.all(c, c.image.startsWith('registry/'))",
-    `object.containers.all(c, c.image ("other/side:2").startsWith('registry/'))`,
+    `object.containers.all(c, c.image ("other/sidecar:2").startsWith('registry/'))`,
   ],
   ['object.containers.size() > 5', 'object.containers.size() (2) > 5'],
   ['object.missing.deep == 1', 'object.missing (no such key: missing).deep == 1'],

@@ -58,9 +58,9 @@ describe('precedence and associativity', () => {
     ['l.all(x, x > 0)', 'all<l>'],
     ['[1, 2,]', '[1 2]'],
     ['[,]', '[]'],
-    ['1 // a remark', '1'],
+    ['1 // a comment', '1'],
     [String.raw`'\u00e9\x41\101'`, 'éAA'],
-  ])('%s', (source, expected) => {
+  ])('parses %s as %s', (source, expected) => {
     expect(parseAndFormat(source)).toBe(expected)
   })
 })
@@ -80,7 +80,7 @@ describe('syntax errors match the API server', () => {
     ['[1].all(a.b, true)', 'argument must be a simple name'],
     ['', '1:0: Syntax error: mismatched input'],
     ["'é' + é", "1:7: Syntax error: token recognition error at: 'é'"],
-  ])('%s', (source, part) => {
+  ])('rejects %j', (source, part) => {
     expect(getParseError(source)).toContain(part)
   })
 

@@ -47,7 +47,7 @@ export class TokenReader {
   /** Returns the EOF token when peeking past the end. */
   peek(count: number): Token {
     const token = this.tokens[this.position + count] ?? this.tokens.at(-1)
-    if (token === undefined) throw syntaxError('there is nothing to read', 0)
+    if (token === undefined) throw syntaxError('the token stream is empty', 0)
     return token
   }
 

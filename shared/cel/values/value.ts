@@ -115,7 +115,7 @@ export class InvalidElement extends Error {
 
   constructor(error: CelError) {
     super(error.message)
-    this.name = 'InvalidElement'
+    this.name = 'InvalidElementError'
     this.error = error
   }
 }

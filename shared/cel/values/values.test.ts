@@ -17,7 +17,7 @@ describe('equality', () => {
     [9223372036854775807n, 2 ** 63, true],
     ['1', 1n, false],
     [null, false, false],
-  ])('%s and %s: %s', (value, other, expected) => {
+  ])('evaluates %s == %s as %s', (value, other, expected) => {
     expect(equal(value, other)).toBe(expected)
   })
 
@@ -47,23 +47,23 @@ describe('number and time formatting', () => {
     ['1h30m', '5400s'],
     ['-1.5s', '-1.5s'],
     ['1ns', '0.000000001s'],
-    ['1d', 'refused'],
-    ['2562047h47m16.854775808s', 'refused'],
+    ['1d', 'invalid'],
+    ['2562047h47m16.854775808s', 'invalid'],
   ])('parses duration %s: %s', (text, expected) => {
     const parsed = parseDuration(text)
-    expect(parsed === null ? 'refused' : printDuration(parsed)).toBe(expected)
+    expect(parsed === null ? 'invalid' : printDuration(parsed)).toBe(expected)
   })
 
   it.each([
     ['2026-01-02T03:04:05.5Z', '2026-01-02T03:04:05.5Z'],
     ['2026-01-02T03:04:05+02:00', '2026-01-02T03:04:05+02:00'],
-    ['2026-02-30T00:00:00Z', 'refused'],
-    ['2026-01-02', 'refused'],
+    ['2026-02-30T00:00:00Z', 'invalid'],
+    ['2026-01-02', 'invalid'],
     ['0000-12-31T23:59:59Z', 'timestamp overflow'],
   ])('parses timestamp %s: %s', (text, expected) => {
     const parsed = parseTimestamp(text)
     const actual =
-      parsed === null ? 'refused' : parsed instanceof CelError ? parsed.message : printTimestamp(parsed)
+      parsed === null ? 'invalid' : parsed instanceof CelError ? parsed.message : printTimestamp(parsed)
     expect(actual).toBe(expected)
   })
 
@@ -105,7 +105,7 @@ describe('lists and maps', () => {
     if (value instanceof CelError) throw new Error(value.message)
     expect(value.get(1)).toBe('int')
     expect(value.get(new UintValue(1n))).toBe('int')
-    expect(insertEntry(value, 1, 'again')).toMatchObject({ message: 'insert failed: key 1 already exists' })
+    expect(insertEntry(value, 1, 'duplicate')).toMatchObject({ message: 'insert failed: key 1 already exists' })
   })
 
   it('truncates long value previews', () => {

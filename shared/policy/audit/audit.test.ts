@@ -40,7 +40,7 @@ const policy = (name: string, expression: string, operations = ['CREATE']): Kube
     matchConstraints: {
       resourceRules: [{ apiGroups: ['apps'], apiVersions: ['v1'], operations, resources: ['deployments'] }],
     },
-    validations: [{ expression, message: `${name} says no` }],
+    validations: [{ expression, message: `${name} is violated` }],
   },
 })
 const binding = (name: string, actions: readonly string[]): KubeObject => ({
@@ -89,16 +89,16 @@ it.each([
   [['Warn', 'Audit'], 'warned'],
   [['Audit'], 'audited'],
 ] as const)('maps validationActions %s to an effect', (actions, effect) => {
-  const cluster = createCluster([policy('few', 'object.spec.replicas < 3'), binding('few', actions)])
+  const cluster = createCluster([policy('max-replicas', 'object.spec.replicas < 3'), binding('max-replicas', actions)])
   expect(audit(cluster, deployment('x', 2)).findings).toEqual([])
   expect(audit(cluster, deployment('x', 3))).toMatchObject({
     evaluations: 1,
     findings: [
       {
-        policy: 'few',
-        binding: 'few',
+        policy: 'max-replicas',
+        binding: 'max-replicas',
         effect,
-        message: 'few says no',
+        message: 'max-replicas is violated',
         object: { namespace: 'a', name: 'x' },
       },
     ],
@@ -107,25 +107,25 @@ it.each([
 
 it('evaluates update-only policies with a no-op UPDATE', () => {
   const cluster = createCluster([
-    policy('same', 'object == oldObject && request.operation == "UPDATE"', ['UPDATE']),
-    binding('same', ['Deny']),
-    policy('new', 'oldObject == null'),
-    binding('new', ['Deny']),
-    policy('gone', 'false', ['DELETE']),
-    binding('gone', ['Deny']),
+    policy('on-update', 'object == oldObject && request.operation == "UPDATE"', ['UPDATE']),
+    binding('on-update', ['Deny']),
+    policy('on-create', 'oldObject == null'),
+    binding('on-create', ['Deny']),
+    policy('on-delete', 'false', ['DELETE']),
+    binding('on-delete', ['Deny']),
   ])
   expect(audit(cluster, deployment('x', 1))).toEqual({
     evaluations: 2,
     findings: [],
     coverage: [
-      expect.objectContaining({ policy: 'new', operation: 'CREATE' }),
-      expect.objectContaining({ policy: 'same', operation: 'UPDATE' }),
+      expect.objectContaining({ policy: 'on-create', operation: 'CREATE' }),
+      expect.objectContaining({ policy: 'on-update', operation: 'UPDATE' }),
     ],
   })
 })
 
 it('reports an evaluation error as denied with Fail and as an error with Ignore', () => {
-  const broken = policy('broken', 'object.spec.nothing == 1')
+  const broken = policy('broken', 'object.spec.missing == 1')
   const ignored = { ...broken, spec: { ...(broken.spec as object), failurePolicy: 'Ignore' } }
   for (const [object, effect] of [
     [broken, 'denied'],
@@ -133,23 +133,23 @@ it('reports an evaluation error as denied with Fail and as an error with Ignore'
   ] as const)
     expect(
       audit(createCluster([object, binding('broken', ['Deny'])]), deployment('x', 1)).findings,
-    ).toMatchObject([{ effect, message: expect.stringContaining('no such key: nothing') }])
+    ).toMatchObject([{ effect, message: expect.stringContaining('no such key: missing') }])
 })
 
-it("replaces objects of the same name with a draft's, and adds the rest", () => {
-  const cluster = createCluster([policy('few', 'true'), binding('few', ['Deny'])])
+it('replaces existing objects with draft objects of the same name and adds new ones', () => {
+  const cluster = createCluster([policy('max-replicas', 'true'), binding('max-replicas', ['Deny'])])
   const draftCluster = withDraft(cluster, [
-    policy('few', 'false'),
-    policy('more', 'false'),
-    binding('more', ['Warn']),
+    policy('max-replicas', 'false'),
+    policy('new-policy', 'false'),
+    binding('new-policy', ['Warn']),
   ])
   const before = audit(cluster, deployment('x', 1)).findings
   const after = audit(draftCluster, deployment('x', 1)).findings
   expect(
     compareFindings(before, after).map(({ policy: name, effect, change }) => [name, effect, change]),
   ).toEqual([
-    ['few', 'denied', 'new'],
-    ['more', 'warned', 'new'],
+    ['max-replicas', 'denied', 'new'],
+    ['new-policy', 'warned', 'new'],
   ])
   expect(compareFindings(after, before).map(({ change }) => change)).toEqual(['gone', 'gone'])
   expect(compareFindings(after, after).map(({ change }) => change)).toEqual(['same', 'same'])
@@ -170,11 +170,11 @@ it("reports the objects for which a draft's webhooks would be called", () => {
       },
     ],
   })
-  const cluster = withDraft(createCluster([hook('other')]), [hook('mine')])
-  const auditor = new Auditor(cluster, { ...options, webhooks: new Set(['mine']) })
+  const cluster = withDraft(createCluster([hook('other')]), [hook('draft')])
+  const auditor = new Auditor(cluster, { ...options, webhooks: new Set(['draft']) })
   const labeled = { ...deployment('x', 1), metadata: { name: 'x', namespace: 'a', labels: { a: 'b' } } }
   expect(auditor.audit(labeled, deployments).findings).toMatchObject([
-    { policy: 'mine', webhook: 'mine.example.com', effect: 'called' },
+    { policy: 'draft', webhook: 'draft.example.com', effect: 'called' },
   ])
   expect(auditor.audit(deployment('y', 1), deployments).findings).toEqual([])
 })
@@ -207,7 +207,7 @@ const finding = (overrides: Partial<AuditFinding> = {}): AuditFinding => ({
   policy: 'p',
   binding: 'b',
   effect: 'denied',
-  message: 'no',
+  message: 'not allowed',
   object: { apiVersion: 'v1', kind: 'Pod', namespace: 'a', name: 'x' },
   ...overrides,
 })
@@ -250,19 +250,19 @@ const createReport = (...findings: readonly AuditFinding[]): AuditReport => ({
 })
 
 it('appends gaps after the findings in CSV', () => {
-  const text = formatAuditCsv({ ...createReport(finding({ message: 'no' })), gaps: ['pods: not read.'] })
+  const text = formatAuditCsv({ ...createReport(finding({ message: 'not allowed' })), gaps: ['Cannot list pods.'] })
   expect(text.split('\r\n').slice(1)).toEqual([
-    ',denied,ValidatingAdmissionPolicy,p,b,,,no,,v1,Pod,a,x',
-    ',incomplete,,,,,,pods: not read.,,,,,',
+    ',denied,ValidatingAdmissionPolicy,p,b,,,not allowed,,v1,Pod,a,x',
+    ',incomplete,,,,,,Cannot list pods.,,,,,',
     '',
   ])
 })
 
 it('quotes CSV cells and escapes formulas', () => {
-  const text = formatAuditCsv(createReport(finding({ message: '=1+1, "so"\nit is' })))
+  const text = formatAuditCsv(createReport(finding({ message: '=1+1, "quoted"\nsecond line' })))
   expect(text).toBe(
     'change,effect,kind,policy,binding,param,webhook,message,field,apiVersion,objectKind,namespace,name\r\n' +
-      `,denied,ValidatingAdmissionPolicy,p,b,,,"'=1+1, ""so""\nit is",,v1,Pod,a,x\r\n`,
+      `,denied,ValidatingAdmissionPolicy,p,b,,,"'=1+1, ""quoted""\nsecond line",,v1,Pod,a,x\r\n`,
   )
 })
 
@@ -283,21 +283,21 @@ it('counts findings beyond the limits and reports the truncation in JSON and SAR
   const report = {
     findings: tally.findings,
     totals: tally.totals,
-    gaps: ['pods: not read.'],
-    assumptions: ['By somebody.'],
+    gaps: ['Cannot list pods.'],
+    assumptions: ['Assumes an admin user.'],
   }
   const truncationNote = 'Exports include only the first 2 findings. 2 more are counted but not listed.'
   expect(JSON.parse(formatAuditJson(report))).toMatchObject({
-    gaps: ['pods: not read.', truncationNote],
-    assumptions: ['By somebody.'],
+    gaps: ['Cannot list pods.', truncationNote],
+    assumptions: ['Assumes an admin user.'],
   })
   expect(JSON.parse(formatAuditSarif(report, '1.0')).runs[0].invocations).toEqual([
     {
       executionSuccessful: false,
       toolExecutionNotifications: [
-        { level: 'warning', message: { text: 'pods: not read.' } },
+        { level: 'warning', message: { text: 'Cannot list pods.' } },
         { level: 'warning', message: { text: truncationNote } },
-        { level: 'note', message: { text: 'By somebody.' } },
+        { level: 'note', message: { text: 'Assumes an admin user.' } },
       ],
     },
   ])

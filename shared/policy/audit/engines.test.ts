@@ -12,10 +12,10 @@ import type { AuditFinding } from './types.ts'
 const user = { username: 'admin', groups: ['system:masters'] } as EngineAuditOptions['user']
 const pods = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE'], resources: ['pods'] }
 const celPolicy = (spec: object = {}): KubeObject =>
-  createObject('policies.kyverno.io/v1', 'ValidatingPolicy', 'never', {
+  createObject('policies.kyverno.io/v1', 'ValidatingPolicy', 'deny-all', {
     spec: {
       matchConstraints: { resourceRules: [pods] },
-      validations: [{ expression: 'false', message: 'no' }],
+      validations: [{ expression: 'false', message: 'not allowed' }],
       ...spec,
     },
   })
@@ -45,7 +45,7 @@ it.each([
   ['only UPDATE', { matchConstraints: { resourceRules: [{ ...pods, operations: ['UPDATE'] }] } }, 'denied'],
 ])('finds one violation for a policy with %s', (_, spec, effect) => {
   expect(audit([celPolicy(spec)]).findings).toMatchObject([
-    { engine: 'Kyverno', policy: 'never', effect, message: 'no' },
+    { engine: 'Kyverno', policy: 'deny-all', effect, message: 'not allowed' },
   ])
 })
 
@@ -58,13 +58,13 @@ it('reports a rule that cannot be evaluated as unknown', () => {
 
 it('defers to a generated native policy only if that policy is bound', () => {
   const source = { ...celPolicy(), status: { generated: true } }
-  const native = createObject('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'vpol-never')
-  const binding = createObject(native.apiVersion, `${native.kind}Binding`, 'vpol-never-binding')
+  const native = createObject('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'vpol-deny-all')
+  const binding = createObject(native.apiVersion, `${native.kind}Binding`, 'vpol-deny-all-binding')
   expect(audit([source, native]).findings).toHaveLength(1)
   expect(audit([source, native, binding]).findings).toEqual([])
-  const finding = { kind: native.kind, policy: 'vpol-never', binding: 'vpol-never-binding' } as AuditFinding
+  const finding = { kind: native.kind, policy: 'vpol-deny-all', binding: 'vpol-deny-all-binding' } as AuditFinding
   expect(createAuditor([source, native, binding]).withSource(finding).generatedFrom).toMatchObject({
-    policy: 'never',
+    policy: 'deny-all',
   })
 })
 

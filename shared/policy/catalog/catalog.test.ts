@@ -83,8 +83,8 @@ describe('native policies', () => {
     [known(), 'bad', 'inactive'],
     [denied, 'unknown', 'unknown'],
   ])('lists a binding whose policy is not available', (policies, tone, state) => {
-    const row = catalog(policies, known(binding('a', 'gone'))).policies[0] as CatalogPolicy
-    expect(row).toMatchObject({ name: 'gone', ref: null, bindings: [{ id: 'validating/a' }] })
+    const row = catalog(policies, known(binding('a', 'missing'))).policies[0] as CatalogPolicy
+    expect(row).toMatchObject({ name: 'missing', ref: null, bindings: [{ id: 'validating/a' }] })
     expect([getPolicyStatus(row).tone, states(row)[0]]).toEqual([tone, state])
   })
 
@@ -141,7 +141,7 @@ it('lists the Pod Security levels in use, and treats an unlabeled namespace as u
     ['baseline:latest', ['Warn'], ['warned', 'exempt', 'exempt']],
     ['restricted:latest', ['Deny', 'Warn'], ['exempt', 'exempt', 'enforced']],
   ])
-  const allNamespaces = [...namespaces, toCatalogNamespace(namespace('plain'))]
+  const allNamespaces = [...namespaces, toCatalogNamespace(namespace('unlabeled'))]
   expect(allNamespaces.map(item => computeCoverage(getNamespacePodSecurity(item), item).state)).toEqual([
     'warned',
     'exempt',

@@ -33,8 +33,8 @@ it.each([
   ['add', ['webhooks', 1, 'timeoutSeconds'], 5],
   ['replace', ['webhooks', 1, 'name'], 'x'],
   ['add', ['webhooks', 7, 'name'], 'x'],
-  ['add', ['nowhere', 'a~b/c'], 1],
-] as const)('uses %s depending on whether the field exists', (op, path, value) => {
+  ['add', ['missing', 'a~b/c'], 1],
+] as const)('uses the %s operation to set %j', (op, path, value) => {
   const operation = setFieldOperation(content, path, value)
   expect(operation.op).toBe(op)
   expect(() => createFixDiff(object, content, [operation])).not.toThrow()
@@ -80,7 +80,7 @@ it('suggests creating a missing binding', () => {
 
 it('gives findings unique, stable keys', () => {
   const yaml =
-    'hook: {sideEffects: Some, timeoutSeconds: 99, name: x}\n---\nhook: {called: d, sideEffects: Some}\n---\npolicy: {}'
+    'hook: {sideEffects: Some, timeoutSeconds: 99, name: x}\n---\nhook: {objectName: d, sideEffects: Some}\n---\npolicy: {}'
   const keys = getFindings(yaml).map(({ key }) => key)
   expect(new Set(keys).size).toBe(keys.length)
   expect(getFindings(yaml).map(({ key }) => key)).toEqual(keys)
@@ -88,7 +88,7 @@ it('gives findings unique, stable keys', () => {
 
 it('sorts the most severe findings first', () => {
   const order = ['high', 'medium', 'low', 'info']
-  const ranks = getFindings('hook: {rules: []}\n---\nbinding: {policyName: x}\n---\nhook: {called: d}').map(
+  const ranks = getFindings('hook: {rules: []}\n---\nbinding: {policyName: x}\n---\nhook: {objectName: d}').map(
     ({ severity }) => order.indexOf(severity),
   )
   expect(ranks).toEqual(ranks.toSorted((a, b) => a - b))

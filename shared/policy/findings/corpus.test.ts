@@ -29,7 +29,7 @@ const files = hasCorpus
 /** A manifest is only part of a cluster, so missing objects may exist elsewhere. */
 const partial: ObjectListState = {
   state: 'unreadable',
-  error: { kind: 'gone', reason: 'NotInDump', message: 'It is not in the dump.' },
+  error: { kind: 'gone', reason: 'NotInDump', message: 'Not included in the snapshot.' },
 }
 const expressions = new ExpressionCache()
 
@@ -104,7 +104,7 @@ describe.skipIf(!hasCorpus)('findings for manifests from public projects', () =>
       ['deprecated-version', 'expression-invalid'],
     ],
     ['metallb/crd-bgppeers-conversion.yaml', ['ca-bundle-unreadable']],
-  ])('%s has %j', (file, expected) => {
+  ])('%s produces the findings %j', (file, expected) => {
     expect(getFindingIds(file)).toEqual(expected)
   })
 

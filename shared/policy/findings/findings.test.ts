@@ -52,17 +52,17 @@ describe('a healthy configuration', () => {
       'an opt-in injector',
       `mutatingHook: {${podRules}, objectSelector: {matchLabels: {inject: "yes"}}, ${excludeNamespaces('acme', 'kube-system')}}`,
     ],
-    ['policy', boundPolicy('{}')],
+    ['a bound policy', boundPolicy('{}')],
     [
       'a policy with a parameter',
       `policy: {paramKind: {apiVersion: example.com/v1, kind: Limit}}\n---\nbinding: {paramRef: {name: l, parameterNotFoundAction: Deny}}\n---\n{apiVersion: example.com/v1, kind: Limit, metadata: {name: l}}`,
     ],
     ['a mutating policy', mutatingPolicyYaml('p', 'b', 'metadata: Object.metadata{labels: {"tier": "a"}}')],
-    ['a conversion', crd(`{${serviceRef}, caBundle: good}`)],
+    ['a conversion webhook', crd(`{${serviceRef}, caBundle: good}`)],
     ['an aggregated API', apiService('{service: {namespace: acme, name: hook, port: 443}, caBundle: good}')],
     ['a local API', apiService('{}')],
-    ['nothing', '{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}'],
-  ])('%s yields no finding', (_name, yaml) => {
+    ['a cluster without webhooks or policies', '{apiVersion: v1, kind: ConfigMap, metadata: {name: x}}'],
+  ])('reports no findings for %s', (_name, yaml) => {
     expect(getFindings(yaml).map(({ id, evidence }) => [id, evidence])).toEqual([])
   })
 })

@@ -6,11 +6,11 @@ import { ExpressionCache } from './cache.ts'
 import { ExpressionTrial } from './trials.ts'
 
 const configMaps = served.resources.find(({ resource }) => resource === 'configmaps')
-if (configMaps === undefined) throw new Error('no ConfigMaps')
+if (configMaps === undefined) throw new Error('The test cluster does not serve ConfigMaps')
 
 function runTrial(spec: string, objects: readonly object[], isCanceled = false) {
   const [object] = parseObjects(`policy: ${spec}`)
-  if (object === undefined) throw new Error('no policy')
+  if (object === undefined) throw new Error('Could not parse the test policy')
   const policy = readPolicy(object)
   const getFieldRef = (field: string) => ({
     kind: 'ValidatingAdmissionPolicy',
@@ -28,9 +28,9 @@ function runTrial(spec: string, objects: readonly object[], isCanceled = false) 
     }
     trial.add({ object: configMap as never, info: configMaps as never, namespace: null }, () => isCanceled)
   }
-  return trial.results.map(({ expression, evaluated: count, failed, example, operation }) => [
+  return trial.results.map(({ expression, evaluated, failed, example, operation }) => [
     expression.field,
-    count,
+    evaluated,
     failed,
     example?.message ?? '',
     operation,

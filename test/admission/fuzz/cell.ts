@@ -242,7 +242,7 @@ function generateRequest(random: Random, scope: CellScope, id: string, isMutated
 }
 
 function generateAdmissionRequest(random: Random, cell: string, id: string): CellRequest {
-  const name = `${cell}-asked`
+  const name = `${cell}-dry-run`
   const { resource, object } = generateAdmissionObject(random, name)
   const location = { group: 'admissionregistration.k8s.io', version: 'v1', resource, name }
   return { id, ...location, operation: 'create', dryRun: true, object }

@@ -39,7 +39,7 @@ function getPossibleOutcomes(base: BaseState, recorded: RecordedRequest): Possib
 }
 
 const emptyResult: Observed = {
-  ...{ code: 0, reason: '', message: '', warnings: [], audit: {}, causes: [], object: null, calls: [] },
+  code: 0, reason: '', message: '', warnings: [], audit: {}, causes: [], object: null, calls: [],
 }
 
 /** Policies are unordered and validating webhooks run in parallel, so any denial can win. */
@@ -70,7 +70,7 @@ function compareOutcomes({ request, seen }: RecordedRequest, simulated: Observed
   const mismatches: string[] = []
   const check = (label: string, actual: unknown, predicted: unknown): void => {
     const [a, b] = [JSON.stringify(actual), JSON.stringify(predicted)]
-    if (a !== b) mismatches.push(`${label}: ${a}, but ours: ${b}`)
+    if (a !== b) mismatches.push(`${label}: server ${a}, simulator ${b}`)
   }
   const isAllowed = seen.code < 400
   check(
@@ -149,7 +149,7 @@ export function findPartialDisagreements(base: BaseState, recorded: RecordedRequ
   const { seen } = recorded
   const { first } = getPossibleOutcomes(base, recorded)
   if (first.code !== seen.code || first.reason !== seen.reason)
-    return [`${seen.code} ${seen.reason}, but ours: ${first.code} ${first.reason}`]
+    return [`server ${seen.code} ${seen.reason}, simulator ${first.code} ${first.reason}`]
   return splitFieldErrors(first.message).filter(problem => !seen.message.includes(problem))
 }
 
@@ -191,7 +191,7 @@ function objectDifferences(actual: unknown, predicted: unknown, path: string): r
   if (actual === null && Array.isArray(predicted) && predicted.length === 0) return []
   return JSON.stringify(actual) === JSON.stringify(predicted)
     ? []
-    : [`${path}: ${JSON.stringify(actual)}, but ours: ${JSON.stringify(predicted)}`]
+    : [`${path}: server ${JSON.stringify(actual)}, simulator ${JSON.stringify(predicted)}`]
 }
 
 const isObject = (value: unknown): boolean =>

@@ -132,7 +132,7 @@ export function generateCondition(random: Random, scope: ExpressionScope, depth 
 /** Generates a string expression for a message or audit annotation. */
 export function generateStringExpression(random: Random, scope: ExpressionScope): string {
   return random.pick<Template>([
-    () => "'told: ' + object.metadata.name",
+    () => "'name: ' + object.metadata.name",
     () => "'size ' + string(size(object.metadata.name))",
     () => "'operation ' + request.operation",
     () => "object.missing.field + 'x'",

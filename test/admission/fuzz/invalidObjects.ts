@@ -57,7 +57,7 @@ const ruleCorruptions = (path: readonly (string | number)[]): readonly Corruptio
     ['*/*', 'x'],
     [''],
   ),
-  setOneOf([...path, 'scope'], 'Everywhere', 'Cluster'),
+  setOneOf([...path, 'scope'], 'Unsupported', 'Cluster'),
 ]
 
 const selectorCorruptions = (path: readonly (string | number)[]): readonly Corruption[] =>
@@ -68,7 +68,7 @@ const selectorCorruptions = (path: readonly (string | number)[]): readonly Corru
       { matchLabels: { a: 'not valid!' } },
       { matchExpressions: [{ key: 'a', operator: 'In' }] },
       { matchExpressions: [{ key: 'a', operator: 'Exists', values: ['x'] }] },
-      { matchExpressions: [{ key: 'a', operator: 'Near', values: ['x'] }] },
+      { matchExpressions: [{ key: 'a', operator: 'Unsupported', values: ['x'] }] },
       { matchExpressions: [{ key: '', operator: 'NotIn', values: ['x', '-'] }] },
     ),
   )
@@ -84,7 +84,7 @@ const conditionCorruptions = (path: readonly (string | number)[]): readonly Corr
     [{ name: 'a', expression: "'x'" }],
     [
       { name: 'a', expression: 'true' },
-      { name: 'a', expression: ' nope(1)' },
+      { name: 'a', expression: ' undeclared(1)' },
     ],
   ),
 ]
@@ -94,10 +94,10 @@ const webhookCorruptions: readonly Corruption[] = [
   ...selectorCorruptions(['webhooks', 0]),
   ...conditionCorruptions(['webhooks', 0]),
   setOneOf(['webhooks', 0, 'name'], 'short', 'two.parts', 'Capital.example.com', 'b.example.com', ''),
-  setOneOf(['webhooks', 0, 'sideEffects'], 'Some', 'Unknown', 'Many', undefined),
+  setOneOf(['webhooks', 0, 'sideEffects'], 'Some', 'Unknown', 'Unsupported', undefined),
   setOneOf(['webhooks', 0, 'timeoutSeconds'], 0, 31, -1, 30),
-  setOneOf(['webhooks', 0, 'failurePolicy'], 'Maybe', 'Ignore'),
-  setOneOf(['webhooks', 0, 'matchPolicy'], 'Nearly', 'Exact'),
+  setOneOf(['webhooks', 0, 'failurePolicy'], 'Unsupported', 'Ignore'),
+  setOneOf(['webhooks', 0, 'matchPolicy'], 'Unsupported', 'Exact'),
   setOneOf(['webhooks', 0, 'reinvocationPolicy'], 'Always', 'IfNeeded'),
   setOneOf(
     ['webhooks', 0, 'admissionReviewVersions'],
@@ -131,7 +131,7 @@ const webhooks = (name: string): Fields => ({
     sideEffects: 'None',
     clientConfig: { url: 'https://127.0.0.1:1/' },
     rules: [rule],
-    namespaceSelector: { matchLabels: { of: name } },
+    namespaceSelector: { matchLabels: { owner: name } },
   })),
 })
 
@@ -142,8 +142,8 @@ const policyCorruptions: readonly Corruption[] = [
   setOneOf(['spec', 'matchConstraints', 'resourceRules', 0, 'resourceNames'], ['a', 'a'], ['a/b'], ['..']),
   setOneOf(['spec', 'matchConstraints', 'resourceRules'], [], undefined),
   setOneOf(['spec', 'matchConstraints'], undefined),
-  setOneOf(['spec', 'failurePolicy'], 'Perhaps', 'Ignore'),
-  setOneOf(['spec', 'matchConstraints', 'matchPolicy'], 'Nearly'),
+  setOneOf(['spec', 'failurePolicy'], 'Unsupported', 'Ignore'),
+  setOneOf(['spec', 'matchConstraints', 'matchPolicy'], 'Unsupported'),
   setOneOf(
     ['spec', 'paramKind'],
     { apiVersion: 'v1', kind: 'ConfigMap' },
@@ -156,7 +156,7 @@ const policyCorruptions: readonly Corruption[] = [
   setOneOf(
     ['spec', 'variables'],
     [{ name: 'v', expression: 'object.x' }],
-    [{ name: 'not-one', expression: 'true' }],
+    [{ name: 'invalid-identifier', expression: 'true' }],
     [{ name: 'v', expression: 'variables.w' }],
     [{ name: 'v', expression: '' }],
     [{ name: 'in', expression: '1 +' }],
@@ -171,21 +171,21 @@ const validatingCorruptions: readonly Corruption[] = [
     ' ',
     'object.x',
     '1',
-    'nope',
+    'undeclared',
     'params.x == 1',
     'variables.v == 1',
   ),
-  setOneOf(['spec', 'validations', 0, 'message'], ' ', 'a\nb', 'fine'),
+  setOneOf(['spec', 'validations', 0, 'message'], ' ', 'a\nb', 'valid'),
   setOneOf(
     ['spec', 'validations', 0, 'messageExpression'],
     ' ',
     'object.x',
     '1',
     "'a' + 1",
-    "'fine'",
+    "'valid'",
     'authorizer.path',
   ),
-  setOneOf(['spec', 'validations', 0, 'reason'], 'Unauthorized', 'Teapot', 'Forbidden'),
+  setOneOf(['spec', 'validations', 0, 'reason'], 'Unauthorized', 'Unsupported', 'Forbidden'),
   setOneOf(['spec', 'validations'], [], undefined),
   setOneOf(
     ['spec', 'auditAnnotations'],
@@ -233,7 +233,7 @@ const bindingCorruptions: readonly Corruption[] = [
     {},
     { name: 'a' },
     { name: 'a', selector: {}, parameterNotFoundAction: 'Deny' },
-    { name: 'a', parameterNotFoundAction: 'Shrug' },
+    { name: 'a', parameterNotFoundAction: 'Unsupported' },
     { selector: { matchLabels: { 'a b': 'x' } }, parameterNotFoundAction: 'Allow' },
   ),
   setOneOf(
@@ -244,7 +244,7 @@ const bindingCorruptions: readonly Corruption[] = [
 ]
 
 const actionCorruptions: readonly Corruption[] = [
-  setOneOf(['spec', 'validationActions'], [], ['Deny', 'Warn'], ['Deny', 'Deny'], ['Cry'], undefined),
+  setOneOf(['spec', 'validationActions'], [], ['Deny', 'Warn'], ['Deny', 'Deny'], ['Unsupported'], undefined),
 ]
 
 const constraints = { matchConstraints: { resourceRules: [rule] } }

@@ -18,21 +18,14 @@ export const customVersions: readonly string[] = [`${customGroup}/v1`, `${custom
 
 export const kinds: readonly FuzzKind[] = [
   {
-    ...{
-      group: '',
-      version: 'v1',
-      resource: 'configmaps',
-      kind: 'ConfigMap',
-      isNamespaced: true,
-      subresources: [],
-    },
+    group: '', version: 'v1', resource: 'configmaps', kind: 'ConfigMap', isNamespaced: true, subresources: [],
     content: random => ({
       ...random.maybe(0.85, () => ({ data: generateData(random) })),
       ...random.maybe(0.1, () => ({ immutable: false })),
     }),
   },
   {
-    ...{ group: 'apps', version: 'v1', resource: 'deployments', kind: 'Deployment', isNamespaced: true },
+    group: 'apps', version: 'v1', resource: 'deployments', kind: 'Deployment', isNamespaced: true,
     subresources: ['scale', 'status'],
     content: random => ({
       spec: {
@@ -45,19 +38,12 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   {
-    ...{ group: '', version: 'v1', resource: 'pods', kind: 'Pod', isNamespaced: true },
+    group: '', version: 'v1', resource: 'pods', kind: 'Pod', isNamespaced: true,
     subresources: ['status', 'eviction'],
-    content: random => ({ spec: { ...podSpec(random), nodeSelector: { nowhere: 'x' } } }),
+    content: random => ({ spec: { ...podSpec(random), nodeSelector: { unschedulable: 'x' } } }),
   },
   {
-    ...{
-      group: '',
-      version: 'v1',
-      resource: 'services',
-      kind: 'Service',
-      isNamespaced: true,
-      subresources: ['status'],
-    },
+    group: '', version: 'v1', resource: 'services', kind: 'Service', isNamespaced: true, subresources: ['status'],
     content: random => ({
       spec: {
         clusterIP: 'None',
@@ -72,8 +58,8 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   {
-    ...{ group: 'autoscaling', version: 'v2', resource: 'horizontalpodautoscalers', isNamespaced: true },
-    ...{ kind: 'HorizontalPodAutoscaler', subresources: [] },
+    group: 'autoscaling', version: 'v2', resource: 'horizontalpodautoscalers', isNamespaced: true,
+    kind: 'HorizontalPodAutoscaler', subresources: [],
     content: random => ({
       spec: {
         ...scaleTarget(random),
@@ -90,8 +76,8 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   {
-    ...{ group: 'autoscaling', version: 'v1', resource: 'horizontalpodautoscalers', isNamespaced: true },
-    ...{ kind: 'HorizontalPodAutoscaler', subresources: [] },
+    group: 'autoscaling', version: 'v1', resource: 'horizontalpodautoscalers', isNamespaced: true,
+    kind: 'HorizontalPodAutoscaler', subresources: [],
     content: random => ({
       spec: {
         ...scaleTarget(random),
@@ -100,35 +86,28 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   ...['v1', 'v2'].map(version => ({
-    ...{ group: customGroup, version, resource: 'widgets', kind: 'Widget', isNamespaced: true },
+    group: customGroup, version, resource: 'widgets', kind: 'Widget', isNamespaced: true,
     subresources: ['status'],
     content: (random: Random) => ({
       spec: {
         size: random.pick([1, 3, 5, 8]),
         ...random.maybe(0.5, () => ({ colour: random.pick(['red', 'blue', 'green']) })),
         ...random.maybe(0.3, () => ({ names: random.sample(['a', 'b', 'c']) })),
-        ...random.maybe(0.1, () => ({ unheardOf: 'x' })),
+        ...random.maybe(0.1, () => ({ unknownField: 'x' })),
       },
     }),
   })),
   {
-    ...{
-      group: '',
-      version: 'v1',
-      resource: 'secrets',
-      kind: 'Secret',
-      isNamespaced: true,
-      subresources: [],
-    },
+    group: '', version: 'v1', resource: 'secrets', kind: 'Secret', isNamespaced: true, subresources: [],
     content: random => ({
-      ...random.maybe(0.4, () => ({ type: random.pick(['Opaque', 'example.com/own']) })),
+      ...random.maybe(0.4, () => ({ type: random.pick(['Opaque', 'example.com/custom']) })),
       ...random.maybe(0.7, () => ({ data: { k: random.pick(['YQ==', '']) } })),
       ...random.maybe(0.4, () => ({ stringData: { max: random.pick(['1', '10']) } })),
     }),
   },
   {
-    ...{ group: '', version: 'v1', resource: 'persistentvolumeclaims', isNamespaced: true, subresources: [] },
-    ...{ kind: 'PersistentVolumeClaim' },
+    group: '', version: 'v1', resource: 'persistentvolumeclaims', isNamespaced: true, subresources: [],
+    kind: 'PersistentVolumeClaim',
     content: random => ({
       spec: {
         accessModes: ['ReadWriteOnce'],
@@ -138,14 +117,7 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   {
-    ...{
-      group: 'batch',
-      version: 'v1',
-      resource: 'jobs',
-      kind: 'Job',
-      isNamespaced: true,
-      subresources: ['status'],
-    },
+    group: 'batch', version: 'v1', resource: 'jobs', kind: 'Job', isNamespaced: true, subresources: ['status'],
     content: random => ({
       spec: {
         suspend: true,
@@ -155,20 +127,20 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   {
-    ...{ group: 'coordination.k8s.io', version: 'v1', resource: 'leases', kind: 'Lease', isNamespaced: true },
+    group: 'coordination.k8s.io', version: 'v1', resource: 'leases', kind: 'Lease', isNamespaced: true,
     subresources: [],
     content: random => ({
       spec: { holderIdentity: random.pick(['a', 'b']), leaseDurationSeconds: 1 + smallInt(random) },
     }),
   },
   {
-    ...{ group: '', version: 'v1', resource: 'serviceaccounts', kind: 'ServiceAccount', isNamespaced: true },
+    group: '', version: 'v1', resource: 'serviceaccounts', kind: 'ServiceAccount', isNamespaced: true,
     subresources: ['token'],
     content: random => random.maybe(0.3, () => ({ automountServiceAccountToken: random.chance(0.5) })),
   },
   {
-    ...{ group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'clusterroles', kind: 'ClusterRole' },
-    ...{ isNamespaced: false, subresources: [] },
+    group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'clusterroles', kind: 'ClusterRole',
+    isNamespaced: false, subresources: [],
     content: random => ({
       rules: [
         {
@@ -180,7 +152,7 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   {
-    ...{ group: '', version: 'v1', resource: 'namespaces', kind: 'Namespace', isNamespaced: false },
+    group: '', version: 'v1', resource: 'namespaces', kind: 'Namespace', isNamespaced: false,
     subresources: ['status'],
     content: () => ({}),
   },
@@ -290,7 +262,7 @@ export const fuzzCrds: readonly KubeObject[] = [
           schema: widgetSchema({ depth: { type: 'integer' } }),
         },
         {
-          ...{ name: 'v2', served: true, storage: false, subresources: { status: {} } },
+          name: 'v2', served: true, storage: false, subresources: { status: {} },
           schema: widgetSchema({ depth: { type: 'integer', default: 4 } }),
         },
       ],
@@ -306,7 +278,7 @@ export const fuzzCrds: readonly KubeObject[] = [
       names: { plural: 'limits', singular: 'limit', kind: 'Limit', listKind: 'LimitList' },
       versions: [
         {
-          ...{ name: 'v1', served: true, storage: true },
+          name: 'v1', served: true, storage: true,
           schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
         },
       ],

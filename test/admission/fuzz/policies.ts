@@ -74,11 +74,11 @@ export function generateWebhooks(
 
 const denials: readonly ScriptedResponse[] = [
   { allowed: false },
-  { allowed: false, status: { code: 403, message: 'not today', reason: 'Forbidden' } },
+  { allowed: false, status: { code: 403, message: 'access denied', reason: 'Forbidden' } },
   { allowed: false, status: { message: 'no code' } },
   { allowed: false, status: { reason: 'NotFound' } },
   { allowed: false, status: { code: 200, message: 'm' } },
-  { allowed: false, status: { code: 418, message: 'teapot', reason: 'Teapot' }, warnings: ['and a warning'] },
+  { allowed: false, status: { code: 418, message: 'teapot', reason: 'Teapot' }, warnings: ['a warning'] },
 ]
 
 const label = (name: string): ScriptedResponse => ({
@@ -91,7 +91,7 @@ const patches: readonly ScriptedResponse[] = [
   { patch: [{ op: 'add', path: '/metadata/annotations', value: { hooked: '1' } }] },
   { patch: [{ op: 'replace', path: '/metadata/labels/tier', value: 'db' }] },
   { patch: [{ op: 'remove', path: '/metadata/labels/tier' }] },
-  { patch: [{ op: 'remove', path: '/metadata/labels/env' }], warnings: ['taken away'] },
+  { patch: [{ op: 'remove', path: '/metadata/labels/env' }], warnings: ['label removed'] },
   { patch: [{ op: 'add', path: '/metadata/labels', value: { only: '1' } }] },
   {
     patch: [
@@ -99,7 +99,7 @@ const patches: readonly ScriptedResponse[] = [
       { op: 'add', path: '/data', value: { k: 'w' } },
     ],
   },
-  { patch: [{ op: 'add', path: '/spec/unheardOf', value: 1 }] },
+  { patch: [{ op: 'add', path: '/spec/unknownField', value: 1 }] },
   { patch: [{ op: 'replace', path: '/spec/replicas', value: 'many' }] },
   { patch: [] },
   { patchRaw: 'nonsense' },
@@ -110,8 +110,8 @@ function generateResponse(random: Random, isMutating: boolean): ScriptedResponse
   if (isMutating) return random.pick(patches)
   return random.pick<ScriptedResponse>([
     {},
-    { warnings: ['be careful', 'twice'] },
-    { auditAnnotations: { told: 'x' } },
+    { warnings: ['first warning', 'second warning'] },
+    { auditAnnotations: { note: 'x' } },
     { httpStatus: 500, body: 'broken webhook' },
   ])
 }
@@ -198,12 +198,12 @@ export function generateValidatingPolicy(
   )
   const validations = random.times(1 + random.int(3), () => ({
     expression: generateCondition(random, scope),
-    ...random.maybe(0.3, () => ({ message: random.pick(['not so', ' padded ', 'a “quoted” one']) })),
+    ...random.maybe(0.3, () => ({ message: random.pick(['not allowed', ' padded ', 'a “quoted” one']) })),
     ...random.maybe(0.25, () => ({ messageExpression: generateStringExpression(random, scope) })),
     ...random.maybe(0.25, () => ({ reason: random.pick(['Forbidden', 'Invalid', 'RequestEntityTooLarge']) })),
   }))
   const auditAnnotations = random.times(1, () => ({
-    key: 'told',
+    key: 'note',
     valueExpression: generateStringExpression(random, scope),
   }))
   const policy = {
@@ -274,7 +274,7 @@ const mutations: readonly Mutation[] = [
   () => applyMutation('Object{spec: Object.spec{size: 4}}'),
   () => applyMutation('Object{spec: Object.spec{names: ["z"]}}'),
   () => applyMutation('Object{spec: Object.spec{maxReplicas: 9}}'),
-  () => applyMutation('Object{nope: 1}'),
+  () => applyMutation('Object{unknownField: 1}'),
   () => patchMutation('[JSONPatch{op: "add", path: "/metadata/labels/added", value: "1"}]'),
   () => patchMutation('[JSONPatch{op: "replace", path: "/metadata/labels/tier", value: "db"}]'),
   () => patchMutation('[JSONPatch{op: "remove", path: "/metadata/labels/tier"}]'),

@@ -91,7 +91,7 @@ async function firstLine(
     child.once('error', reject)
     void exited.then(code =>
       reject(
-        new Error(`${child.spawnargs.slice(0, 2).join(' ')} ended with code ${code}: ${getStderr().trim()}`),
+        new Error(`${child.spawnargs.slice(0, 2).join(' ')} exited with code ${code}: ${getStderr().trim()}`),
       ),
     )
   })

@@ -47,8 +47,8 @@ it('runs kubectl as each user and returns failures without throwing', async () =
   const denied = await cluster.kubectl(['get', 'pods'], { user: 'viewer' })
   expect(denied.code).toBe(1)
   expect(denied.stderr).toContain('User "viewer" cannot list resource "pods"')
-  expect((await cluster.kubectl(['get', 'pods'], { as: 'somebody' })).stderr).toContain(
-    'User "somebody" cannot',
+  expect((await cluster.kubectl(['get', 'pods'], { as: 'alice' })).stderr).toContain(
+    'User "alice" cannot',
   )
   expect(await readFile(cluster.userKubeconfig('team'), 'utf8')).toContain('team-token')
 })
@@ -79,10 +79,10 @@ it('records and responds to webhook calls by URL or Service', async () => {
   const clientConfig =
     transport === 'url'
       ? cluster.webhook.clientConfig(path)
-      : await cluster.webhook.createService('hooks', 'mine', path)
+      : await cluster.webhook.createService('hooks', 'recorder', path)
   await cluster.webhook.setResponse(path, {
     allowed: false,
-    status: { code: 418, message: 'short and stout' },
+    status: { code: 418, message: 'denied by the test webhook' },
   })
   await cluster.apply(
     JSON.stringify({
@@ -104,10 +104,10 @@ it('records and responds to webhook calls by URL or Service', async () => {
     .poll(
       async () => (await cluster.kubectl(['create', 'secret', 'generic', 's', '--dry-run=server'])).stderr,
     )
-    .toContain('short and stout')
+    .toContain('denied by the test webhook')
   const [record] = await cluster.webhook.requests(path)
   expect(record?.review.request).toMatchObject({ operation: 'CREATE', dryRun: true, namespace: 'default' })
-  if (transport === 'service') expect(record?.host).toBe('mine.hooks.svc:443')
+  if (transport === 'service') expect(record?.host).toBe('recorder.hooks.svc:443')
   await cluster.webhook.clear()
   expect(await cluster.webhook.requests()).toEqual([])
 })
@@ -147,13 +147,13 @@ it('injects faults into watches and other requests', async () => {
 })
 
 it('keeps its address, keys and objects across a restart and a crash', async () => {
-  await cluster.kubectl(['create', 'configmap', 'kept'])
+  await cluster.kubectl(['create', 'configmap', 'persistent'])
   for (const end of [() => cluster.takeDown(), () => cluster.crash()]) {
     await end()
-    expect((await cluster.kubectl(['get', 'configmap', 'kept'])).code).toBe(1)
+    expect((await cluster.kubectl(['get', 'configmap', 'persistent'])).code).toBe(1)
     await cluster.bringUp()
-    expect((await cluster.kubectl(['get', 'configmap', 'kept', '-o', 'name'])).stdout).toBe(
-      'configmap/kept\n',
+    expect((await cluster.kubectl(['get', 'configmap', 'persistent', '-o', 'name'])).stdout).toBe(
+      'configmap/persistent\n',
     )
     expect(await cluster.webhook.requests()).toEqual([])
   }

@@ -92,7 +92,7 @@ export async function startProxy(cluster: { readonly tokenKubeconfig: string }):
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     })
     if (!response.ok)
-      throw new Error(`The fault proxy refused ${method} ${path}: ${(await response.text()).trim()}`)
+      throw new Error(`The fault proxy rejected ${method} ${path}: ${(await response.text()).trim()}`)
     return await response.json()
   }
   return {

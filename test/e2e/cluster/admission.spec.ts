@@ -42,18 +42,18 @@ webhooks:
   admissionReviewVersions: [v1]
   sideEffects: None
   failurePolicy: Ignore
-  clientConfig: {service: {namespace: default, name: nowhere}}
+  clientConfig: {service: {namespace: default, name: nonexistent}}
   rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]
   namespaceSelector: {matchLabels: {defaults: "yes"}}
 `
 const crd = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
-metadata: {name: lanterns.example.com}
+metadata: {name: widgets.example.com}
 spec:
   group: example.com
   scope: Namespaced
-  names: {plural: lanterns, singular: lantern, kind: Lantern}
+  names: {plural: widgets, singular: widget, kind: Widget}
   versions:
   - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
 `

@@ -10,28 +10,28 @@ let proxy: FaultProxy
 const configuration = `
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
-metadata: {name: nowhere}
+metadata: {name: no-backend}
 webhooks:
-- name: nowhere.example.com
+- name: no-backend.example.com
   admissionReviewVersions: [v1]
   sideEffects: None
   failurePolicy: Ignore
   timeoutSeconds: 2
-  clientConfig: {service: {namespace: default, name: nowhere}}
+  clientConfig: {service: {namespace: default, name: no-backend}}
   rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
-metadata: {name: refused-names}
+metadata: {name: reserved-names}
 spec:
   matchConstraints:
     resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]
-  validations: [{expression: "!object.metadata.name.startsWith('refused')"}]
+  validations: [{expression: "!object.metadata.name.startsWith('reserved')"}]
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
-metadata: {name: refused-names}
-spec: {policyName: refused-names, validationActions: [Deny]}
+metadata: {name: reserved-names}
+spec: {policyName: reserved-names, validationActions: [Deny]}
 `
 
 test.beforeAll(async () => {
@@ -41,11 +41,11 @@ test.beforeAll(async () => {
   // The policy and webhook take effect shortly after they are created.
   await expect(async () => {
     await cluster.kubectl(['create', 'configmap', `allowed-${Date.now()}`])
-    await cluster.kubectl(['create', 'configmap', `refused-${Date.now()}`])
+    await cluster.kubectl(['create', 'configmap', `reserved-${Date.now()}`])
     const { stdout } = await cluster.kubectl(['get', '--raw', '/metrics'])
     const hasMetric = (pattern: RegExp) => pattern.test(stdout)
-    expect(hasMetric(/webhook_fail_open_count\{name="nowhere\.example\.com".* [1-9]/)).toBe(true)
-    expect(hasMetric(/validating_admission_policy_check_total\{.*policy="refused-names"/)).toBe(true)
+    expect(hasMetric(/webhook_fail_open_count\{name="no-backend\.example\.com".* [1-9]/)).toBe(true)
+    expect(hasMetric(/validating_admission_policy_check_total\{.*policy="reserved-names"/)).toBe(true)
   }).toPass()
 })
 test.afterAll(async () => {
@@ -75,12 +75,12 @@ test('shows API server metrics, and the age of the data after a lost connection'
   const list = page.getByRole('listbox', { name: 'Findings' })
   await openView(page, 'Policies')
   await page
-    .getByRole('row', { name: /refused-names/ })
+    .getByRole('row', { name: /reserved-names/ })
     .first()
     .click()
   await expect(page.getByRole('region', { name: /^Checks since/ })).toContainText(/Denied[1-9]/)
   await openView(page, 'Webhooks')
-  await expect(page.getByRole('row', { name: /nowhere.*Failing.*[1-9]\d* failed/ })).toBeVisible()
+  await expect(page.getByRole('row', { name: /no-backend.*Failing.*[1-9]\d* failed/ })).toBeVisible()
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Read serving certificates' }).click()
   await expect(page.getByRole('button', { name: 'Read serving certificates' })).toHaveCount(0)

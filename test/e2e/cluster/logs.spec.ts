@@ -49,11 +49,11 @@ const hostile = [
 ]
 /** Each of the 16 ANSI colors as foreground and background. */
 const colors = Array.from({ length: 16 }, (_, index) => index).map(
-  index => `colour ${index} \u001b[38;5;${index}mtext\u001b[0m \u001b[48;5;${index}mbehind\u001b[0m`,
+  index => `color ${index} \u001b[38;5;${index}mtext\u001b[0m \u001b[48;5;${index}mbackground\u001b[0m`,
 )
 const program = `
 process.stdout.write(${JSON.stringify([...hostile, ...colors].join('\n'))} + '\\n');
-process.stdout.write('huge ' + 'x'.repeat(10_000_000) + ' end\\n', () => console.log('after all'));
+process.stdout.write('huge ' + 'x'.repeat(10_000_000) + ' end\\n', () => console.log('final line'));
 setInterval(() => {}, 100000);
 `
 const hostilePod = JSON.stringify({
@@ -99,7 +99,7 @@ test('renders hostile lines as text, marks hidden characters and handles a 10 MB
 }) => {
   await open({ kubeconfig: proxy.kubeconfig })
   await openLogs(page, 'kind=/v1/pods&ns=default&name=hostile')
-  await expect(log(page).getByText('after all')).toBeVisible()
+  await expect(log(page).getByText('final line')).toBeVisible()
   const title = await page.title()
   await expect(log(page).getByText('reversed ⟨U+202E⟩gnp.exe⟨U+202C⟩ end')).toBeVisible()
   await expect(log(page).getByText('width pay⟨U+200B⟩pal⟨U+FEFF⟩ end')).toBeVisible()

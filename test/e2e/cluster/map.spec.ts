@@ -38,7 +38,7 @@ metadata: {name: ${name}, namespace: default, labels: {app.kubernetes.io/instanc
 spec: {ports: [{port: 80}]}
 `
 
-test('updates keep the viewport and the positions of nodes', async ({ page, openOverview, cluster }) => {
+test('keeps the viewport and node positions when objects change', async ({ page, openOverview, cluster }) => {
   const kubectl = (...args: readonly string[]) => cluster.kubectl(['-n', 'default', ...args])
   await cluster.apply(
     [service('front', 'steady'), service('back', 'steady'), service('other', 'zzz')].join('---'),

@@ -33,7 +33,7 @@ function breakDeployment(cluster: Cluster, namespace: string, name: string): Pro
     JSON.stringify({
       apiVersion: 'apps/v1',
       kind: 'Deployment',
-      metadata: { name, namespace, labels: { planted: 'true' } },
+      metadata: { name, namespace, labels: { temporary: 'true' } },
       spec: {
         replicas: 2,
         selector: { matchLabels: labels },
@@ -47,7 +47,7 @@ function breakDeployment(cluster: Cluster, namespace: string, name: string): Pro
 }
 
 test.afterEach(async ({ cluster }) => {
-  await cluster.kubectl(['delete', 'deployments', '-A', '-l', 'planted', '--cascade=foreground'])
+  await cluster.kubectl(['delete', 'deployments', '-A', '-l', 'temporary', '--cascade=foreground'])
 })
 
 test('the palette opens objects and Helm releases by name in two actions', async ({ page, openOverview }) => {

@@ -151,7 +151,7 @@ test('renders hostile cluster content as plain text', async ({ page, open }) => 
 
 test('shows the history of an object that is changed and deleted externally', async ({ page, open }) => {
   await cluster.apply(
-    '{apiVersion: v1, kind: ConfigMap, metadata: {name: moving, namespace: default}, data: {step: "1"}}',
+    '{apiVersion: v1, kind: ConfigMap, metadata: {name: app-config, namespace: default}, data: {step: "1"}}',
   )
   await open({ kubeconfig: cluster.kubeconfig })
   await testCluster(page).dblclick()
@@ -159,13 +159,13 @@ test('shows the history of an object that is changed and deleted externally', as
   const context = await page.evaluate(() => location.hash.split('/')[2] ?? '')
   await page.evaluate(hash => {
     location.hash = hash
-  }, `#/c/${context}/o/core/v1/configmaps/default/moving/history`)
-  await expect(page.getByRole('heading', { name: 'moving', level: 1 })).toBeVisible()
+  }, `#/c/${context}/o/core/v1/configmaps/default/app-config/history`)
+  await expect(page.getByRole('heading', { name: 'app-config', level: 1 })).toBeVisible()
   await cluster.apply(
-    '{apiVersion: v1, kind: ConfigMap, metadata: {name: moving, namespace: default}, data: {step: "2"}}',
+    '{apiVersion: v1, kind: ConfigMap, metadata: {name: app-config, namespace: default}, data: {step: "2"}}',
   )
   await expect(page.getByRole('table', { name: 'Differences' })).toContainText('step')
-  await cluster.kubectl(['delete', 'configmap', 'moving'])
+  await cluster.kubectl(['delete', 'configmap', 'app-config'])
   await expect(page.getByRole('main')).toContainText(/deleted/i)
   await expectAccessible(page)
 })
@@ -208,12 +208,12 @@ test('hides menu items that the user has no permission to use', async ({ page, o
 
 test('hides Create and Shell only where they are forbidden', async ({ page, open }) => {
   for (const command of [
-    'create namespace own',
+    'create namespace team-a',
     'create deployment denied --image=none',
     'create clusterrole lister --verb=get,list,watch --resource=deployments,namespaces,pods/log',
     'create clusterrolebinding lister --clusterrole=lister --user=team',
-    'create role creator -n own --verb=create --resource=deployments',
-    'create rolebinding creator -n own --role=creator --user=team',
+    'create role creator -n team-a --verb=create --resource=deployments',
+    'create rolebinding creator -n team-a --role=creator --user=team',
   ])
     await cluster.kubectl(command.split(' '))
   await open({ kubeconfig: cluster.userKubeconfig('team') })

@@ -141,7 +141,7 @@ test.describe('terminal output', () => {
     await page.keyboard.press('Enter')
     // Otherwise a test can match the output of the previous one.
     await expect(screen(page)).toHaveText(/^\s*[#$]\s*$/)
-    await page.evaluate(() => navigator.clipboard.writeText('mine'))
+    await page.evaluate(() => navigator.clipboard.writeText('original clipboard'))
   })
   test.afterAll(async () => {
     await context?.close()
@@ -161,11 +161,11 @@ test.describe('terminal output', () => {
   // to any earlier query would arrive first.
   for (const [label, text] of queries)
     test(`ignores ${label}`, async () => {
-      await typeLine(page, `printf '${text}\\e[6n'; read -s -d R a; echo "heard \${a}." | cat -v`)
-      await expect(screen(page)).toContainText(/heard \^\[\[\d+;\d+\./)
+      await typeLine(page, `printf '${text}\\e[6n'; read -s -d R a; echo "reply \${a}." | cat -v`)
+      await expect(screen(page)).toContainText(/reply \^\[\[\d+;\d+\./)
       await expect(page).toHaveTitle(/Gatehouse/)
       await expect(dockTabs(page).first()).toContainText('solo')
-      expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('mine')
+      expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('original clipboard')
     })
 
   // xterm overlays the text and detects links on mouse move, so hover first and force the click.
@@ -194,12 +194,12 @@ test.describe('terminal output', () => {
   test('strips bidi overrides and zero-width characters', async () => {
     await typeLine(
       page,
-      `clear; printf 'x\\342\\200\\256gnp.exe pay\\342\\200\\213load a\\0b \\e[38;2;255;90;0mcolour\\e[0m\\n'`,
+      `clear; printf 'x\\342\\200\\256gnp.exe pay\\342\\200\\213load a\\0b \\e[38;2;255;90;0morange\\e[0m\\n'`,
     )
-    await expect(screen(page)).toContainText('xgnp.exe payload ab colour')
+    await expect(screen(page)).toContainText('xgnp.exe payload ab orange')
     const text = await screen(page).textContent()
     expect(text).not.toMatch(/[\u200b\u202a-\u202e]/)
-    const coloredSpan = screen(page).locator('span', { hasText: /^colour$/ })
+    const coloredSpan = screen(page).locator('span', { hasText: /^orange$/ })
     expect(await coloredSpan.evaluate(element => getComputedStyle(element).color)).toMatch(
       /^rgb\(\d+, \d+, 0\)$/,
     )
@@ -211,8 +211,8 @@ test.describe('terminal output', () => {
     await typeLine(page, 'yes')
     await expect(screen(page)).toContainText('y')
     await page.keyboard.press('Control+c')
-    await typeLine(page, 'clear; echo "calm $((40+2))"')
-    await expect(screen(page)).toContainText('calm 42')
+    await typeLine(page, 'clear; echo "recovered $((40+2))"')
+    await expect(screen(page)).toContainText('recovered 42')
   })
 
   test('confirms a multiline paste and reveals its hidden characters', async () => {

@@ -13,10 +13,10 @@ let folder: string
 test.beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'transfers-'))
   await mkdir(join(folder, 'etc/inner'), { recursive: true })
-  await writeFile(join(folder, 'etc/app.conf'), 'colour = blue')
+  await writeFile(join(folder, 'etc/app.conf'), 'color = blue')
   await writeFile(join(folder, 'etc/<img src=x onerror=alert(1)>'), '')
-  await writeFile(join(folder, 'etc/inner/more'), 'more')
-  await symlink('/etc/passwd', join(folder, 'etc/inner/out'))
+  await writeFile(join(folder, 'etc/inner/notes.txt'), 'notes')
+  await symlink('/etc/passwd', join(folder, 'etc/inner/passwd-link'))
   cluster = await startCluster()
   await cluster.apply(
     JSON.stringify({
@@ -26,7 +26,7 @@ test.beforeAll(async () => {
       spec: {
         containers: [
           { name: 'main', image: 'i:1', workingDir: folder },
-          { name: 'side', image: 'i:1' },
+          { name: 'sidecar', image: 'i:1' },
         ],
       },
     }),
@@ -85,15 +85,15 @@ test('browses a container, downloads a folder and uploads a file with the keyboa
   const row = panel.getByRole('row', { name: /etc/ }).first()
   await expect(row).toContainText('partly done')
   await expect(dialog).toHaveCount(0)
-  expect(await readFile(join(app.dataFolder, 'etc/app.conf'), 'utf8')).toBe('colour = blue')
+  expect(await readFile(join(app.dataFolder, 'etc/app.conf'), 'utf8')).toBe('color = blue')
   await row.getByRole('button', { name: 'Show 1 skipped entry' }).press('Enter')
   await expect(panel.getByRole('list', { name: 'Skipped entries' })).toContainText(
-    'inner/outThe symlink points outside the destination, to “/etc/passwd”.',
+    'inner/passwd-linkThe symlink points outside the destination, to “/etc/passwd”.',
   )
   await expectAccessible(page)
 
   // Overwriting an existing file requires confirmation.
-  await writeFile(join(app.dataFolder, 'app.conf'), 'colour = red')
+  await writeFile(join(app.dataFolder, 'app.conf'), 'color = red')
   await goToView(page)
   await page.keyboard.press('Shift+C')
   await expect(list).toBeFocused()
@@ -114,5 +114,5 @@ test('browses a container, downloads a folder and uploads a file with the keyboa
   await expectAccessible(page)
   await page.keyboard.press('Enter')
   await expect(panel.getByRole('row', { name: /upload/ })).toContainText('done')
-  expect(await readFile(join(folder, 'etc/app.conf'), 'utf8')).toBe('colour = red')
+  expect(await readFile(join(folder, 'etc/app.conf'), 'utf8')).toBe('color = red')
 })

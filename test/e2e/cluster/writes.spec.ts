@@ -30,12 +30,12 @@ spec: {policyName: replica-limit, validationActions: [Deny]}
 `
 const manifests = `apiVersion: example.com/v1
 kind: Lantern
-metadata: {name: first, namespace: written}
-spec: {colour: green}
+metadata: {name: first, namespace: shop}
+spec: {color: green}
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: web, namespace: written}
+metadata: {name: web, namespace: shop}
 spec:
   replicas: 5
   selector: {matchLabels: {app: web}}
@@ -55,11 +55,11 @@ spec:
     served: true
     storage: true
     schema:
-      openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {colour: {type: string}}}}}
+      openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {color: {type: string}}}}}
 ---
 apiVersion: v1
 kind: Namespace
-metadata: {name: written}
+metadata: {name: shop}
 `
 
 async function connect(page: Page): Promise<void> {
@@ -91,7 +91,7 @@ test('applies documents in dependency order and retries one that a policy denied
   await page.keyboard.press('Control+s')
   const requests = page.getByRole('list', { name: 'Requests' }).getByRole('listitem')
   await expect(requests).toHaveCount(4)
-  await expect(requests.nth(0)).toContainText('Namespace written')
+  await expect(requests.nth(0)).toContainText('Namespace shop')
   await expect(requests.nth(1)).toContainText('CustomResourceDefinition')
   await expectAccessible(page)
 
@@ -114,7 +114,7 @@ test('applies documents in dependency order and retries one that a policy denied
   await expect(page.getByRole('dialog')).toContainText('replicas')
   await page.keyboard.press('Control+Enter')
   await expect(results.getByRole('listitem')).toHaveText([/^done.*Deployment/])
-  const { stdout } = await cluster.kubectl(['get', 'deploy,lanterns', '-n', 'written', '-o', 'name'])
+  const { stdout } = await cluster.kubectl(['get', 'deploy,lanterns', '-n', 'shop', '-o', 'name'])
   expect(stdout.trim().split('\n')).toEqual(['deployment.apps/web', 'lantern.example.com/first'])
 })
 
@@ -186,7 +186,7 @@ test('blocks writes to a read-only context and explains why in the review', asyn
   await runCommand(page, 'apply yaml')
   await page.getByRole('textbox', { name: 'Manifest' }).focus()
   await page.keyboard.insertText(
-    'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: never, namespace: default}\n',
+    'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: blocked, namespace: default}\n',
   )
   await expect(page.getByText(/This context is read-only/)).toBeVisible()
   await page.keyboard.press('Control+s')
@@ -197,7 +197,7 @@ test('blocks writes to a read-only context and explains why in the review', asyn
   await page.keyboard.press('Control+Enter')
   await expect(review).toBeVisible()
   const { stdout } = await cluster.kubectl(['get', 'configmaps', '-n', 'default', '-o', 'name'])
-  expect(stdout).not.toContain('never')
+  expect(stdout).not.toContain('blocked')
 })
 
 test('edits, resolves conflicts, applies and undoes on an object that changes every 100 ms', async ({
@@ -230,7 +230,7 @@ test('edits, resolves conflicts, applies and undoes on an object that changes ev
     for (const key of ['first', 'second']) {
       await manifest.getByText(`${key}: old`).click()
       await page.keyboard.press('End')
-      await page.keyboard.type('-and-mine', { delay: 40 })
+      await page.keyboard.type('-edited', { delay: 40 })
     }
     await page.keyboard.press('Control+s')
     const conflicts = page.getByRole('region', { name: 'Conflicts' })
@@ -242,14 +242,14 @@ test('edits, resolves conflicts, applies and undoes on an object that changes ev
     await page.keyboard.press('Control+s')
     const review = page.getByRole('dialog')
     await expect(review.getByRole('listitem').filter({ hasText: 'you' })).toHaveText([
-      /data.first.*old-and-mine.*you/,
+      /data.first.*old-edited.*you/,
     ])
     await expectAccessible(page)
     await page.keyboard.press('Control+Enter')
     const results = page.getByRole('list', { name: 'Results' })
     await expect(results).toContainText('done')
     await expect(manifest).toHaveCount(0)
-    expect((await otherClient.get(ref)).data).toMatchObject({ first: 'old-and-mine', second: 'old' })
+    expect((await otherClient.get(ref)).data).toMatchObject({ first: 'old-edited', second: 'old' })
     await results.getByRole('button', { name: /^Undo/ }).press('Enter')
     await review.getByRole('button', { name: /^(Apply to|Delete from)/ }).press('Enter')
     await expect(results).toContainText(/done.*restore/)
@@ -288,10 +288,10 @@ test("changes a Job's image by deleting and recreating it, then restores focus t
   page,
   open,
 }) => {
-  await cluster.kubectl(['create', 'job', 'again', '--image=example.com/job:1'])
+  await cluster.kubectl(['create', 'job', 'migrate', '--image=example.com/job:1'])
   await open({ kubeconfig: cluster.kubeconfig })
   await connect(page)
-  await page.goto(page.url().replace(/(#\/c\/[^/]+).*/, '$1/o/batch/v1/jobs/default/again/summary'))
+  await page.goto(page.url().replace(/(#\/c\/[^/]+).*/, '$1/o/batch/v1/jobs/default/migrate/summary'))
   await page.getByRole('button', { name: 'Edit', exact: true }).press('Enter')
   const manifest = page.getByRole('textbox', { name: 'Manifest' })
   await manifest.getByText('example.com/job:1').click()
@@ -308,5 +308,5 @@ test("changes a Job's image by deleting and recreating it, then restores focus t
       .click()
   await expect(manifest).toHaveCount(0)
   await expect(page.locator('[data-view-active]:focus-within')).toBeVisible()
-  expect((await cluster.kubectl(['get', 'job', 'again', '-o', 'wide'])).stdout).toContain('job:10')
+  expect((await cluster.kubectl(['get', 'job', 'migrate', '-o', 'wide'])).stdout).toContain('job:10')
 })

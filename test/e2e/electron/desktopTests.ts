@@ -80,7 +80,7 @@ function kubeconfig(context: string, server: string): string {
     kind: 'Config',
     'current-context': context,
     clusters: [{ name: context, cluster: { server } }],
-    users: [{ name: context, user: { token: 'made-up' } }],
+    users: [{ name: context, user: { token: 'test-token' } }],
     contexts: [{ name: context, context: { cluster: context, user: context } }],
   })
 }
@@ -195,8 +195,8 @@ async function testExternalLinks(start: StartDesktop): Promise<void> {
   await expect(dialog).toHaveCount(0)
   expect(rejecting.connections()).toBe(0)
 
-  await openUrl(desktop, 'gatehouse://c/nowhere/policies')
-  await expect(page.getByRole('dialog', { name: 'Cannot open link' })).toContainText('nowhere')
+  await openUrl(desktop, 'gatehouse://c/missing-context/policies')
+  await expect(page.getByRole('dialog', { name: 'Cannot open link' })).toContainText('missing-context')
   await page.getByRole('button', { name: 'Close' }).click()
 
   await stubMessageBoxes(desktop, 0)
@@ -235,7 +235,7 @@ async function testSecondInstance(start: StartDesktop): Promise<void> {
   const { page } = desktop
   await expectSampleShown(page)
   const file = join(desktop.home, 'cluster-b')
-  await writeFile(file, kubeconfig('second-hand', 'https://127.0.0.1:1'))
+  await writeFile(file, kubeconfig('staging', 'https://127.0.0.1:1'))
   await desktop.startSecondInstance(['cluster-b'])
   const dialog = page.getByRole('dialog', { name: 'Add this kubeconfig?' })
   await expect(dialog).toContainText('cluster-b')
@@ -244,23 +244,23 @@ async function testSecondInstance(start: StartDesktop): Promise<void> {
   await expect(dialog).toHaveCount(0)
   await desktop.startSecondInstance([file])
   await dialog.getByRole('button', { name: 'Add', exact: true }).click()
-  await expect(page.getByRole('row', { name: /second-hand/ })).toBeVisible()
+  await expect(page.getByRole('row', { name: /staging/ })).toBeVisible()
 
-  const snapshotFile = join(desktop.home, 'dump.yaml')
+  const snapshotFile = join(desktop.home, 'snapshot.yaml')
   await writeFile(
     snapshotFile,
-    'apiVersion: v1\nkind: Pod\nmetadata:\n  name: from-a-dump\n  namespace: shop\n',
+    'apiVersion: v1\nkind: Pod\nmetadata:\n  name: snapshot-pod\n  namespace: shop\n',
   )
-  await desktop.startSecondInstance(['dump.yaml'])
-  await expect(page.getByRole('heading', { name: 'dump.yaml', exact: true })).toBeVisible()
+  await desktop.startSecondInstance(['snapshot.yaml'])
+  await expect(page.getByRole('heading', { name: 'snapshot.yaml', exact: true })).toBeVisible()
   await page
     .getByRole('navigation', { name: 'Cluster' })
     .getByRole('link', { name: 'Pods', exact: true })
     .click()
-  await expect(page.getByRole('row', { name: /from-a-dump/ })).toBeVisible()
+  await expect(page.getByRole('row', { name: /snapshot-pod/ })).toBeVisible()
 
   await stubMessageBoxes(desktop, 0)
-  await desktop.startSecondInstance(['none.yaml'])
+  await desktop.startSecondInstance(['missing.yaml'])
   await expect
     .poll(async () => (await getMessageBoxes(desktop)).map(({ detail }) => detail))
     .toEqual([expect.stringContaining('file not found')])
@@ -316,7 +316,7 @@ async function testIsolation(start: StartDesktop): Promise<void> {
       }
     }
     // This counts as a user gesture, like a click on a Copy button.
-    const copying = await attempt(() => navigator.clipboard.writeText('text').then(() => 'copied'))
+    const clipboardWrite = await attempt(() => navigator.clipboard.writeText('text').then(() => 'copied'))
     const permission = (name: string) =>
       attempt(async () => (await navigator.permissions.query({ name: name as PermissionName })).state)
     const link = document.createElement('a')
@@ -332,7 +332,7 @@ async function testIsolation(start: StartDesktop): Promise<void> {
     download.download = 'x.txt'
     download.click()
     return {
-      copying,
+      clipboardWrite,
       opened: await attempt(() => window.open(externalUrl)),
       fetched: await attempt(() => fetch(externalUrl)),
       // Deferred, because eval is allowed while `page.evaluate` is running.
@@ -342,7 +342,7 @@ async function testIsolation(start: StartDesktop): Promise<void> {
       geolocation: await permission('geolocation'),
       notifications: await permission('notifications'),
       camera: await permission('camera'),
-      reading: await attempt(() => navigator.clipboard.readText()),
+      clipboardRead: await attempt(() => navigator.clipboard.readText()),
     }
   }, `${other.server}/`)
   expect(results).toEqual({
@@ -352,8 +352,8 @@ async function testIsolation(start: StartDesktop): Promise<void> {
     geolocation: 'denied',
     notifications: 'denied',
     camera: 'denied',
-    copying: 'copied',
-    reading: 'NotAllowedError',
+    clipboardWrite: 'copied',
+    clipboardRead: 'NotAllowedError',
   })
   expect(page.url()).toBe(before)
   // This takes several round trips to the main process, which a navigation would not survive.
@@ -371,7 +371,7 @@ async function expectResponsive(page: Page): Promise<void> {
   await expect(pods(page).nth(3)).toBeVisible()
   const filter = page.getByRole('textbox', { name: 'Filter Pods' })
   // Filtering uses the existing stream to the main process.
-  await filter.fill('called like no pod')
+  await filter.fill('no-such-pod')
   await expect(pods(page).nth(1)).toBeHidden()
   await filter.fill('')
   await expect(pods(page).nth(3)).toBeVisible()
@@ -407,17 +407,17 @@ async function testCrashRecovery(start: StartDesktop): Promise<void> {
 
   await desktop.evaluate(() => {
     setTimeout(() => {
-      throw new Error('planted in main')
+      throw new Error('test error in main')
     }, 0)
   }, null)
   await expect
     .poll(async () => (await getMessageBoxes(desktop)).at(-1))
     .toMatchObject({
       message: 'Internal error',
-      detail: expect.stringContaining('planted in main'),
+      detail: expect.stringContaining('test error in main'),
     })
   await quitCleanly(desktop)
   const folder = settingsFolder(isolatedEnv(desktop.home), process.platform)
   const log = join(folder, 'gatehouse.log')
-  expect(await readFile(log, 'utf8')).toContain('planted in main')
+  expect(await readFile(log, 'utf8')).toContain('test error in main')
 }

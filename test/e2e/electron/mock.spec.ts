@@ -37,11 +37,11 @@ test.describe('Electron mock', () => {
         desktop.evaluate(({ app }) => void app.on('gpu-info-update', () => undefined), null),
       ).rejects.toThrow(/never emits “gpu-info-update” of app/)
       await expect(
-        desktop.evaluate(({ Menu }) => void Menu.buildFromTemplate([{ role: 'sparkle' as 'quit' }]), null),
-      ).rejects.toThrow(/no role “sparkle”/)
+        desktop.evaluate(({ Menu }) => void Menu.buildFromTemplate([{ role: 'unknownRole' as 'quit' }]), null),
+      ).rejects.toThrow(/no role “unknownRole”/)
       await expect(
-        desktop.evaluate(({ dialog }) => dialog.showMessageBox({ message: 'unasked' }), null),
-      ).rejects.toThrow(/No test answers/)
+        desktop.evaluate(({ dialog }) => dialog.showMessageBox({ message: 'not stubbed' }), null),
+      ).rejects.toThrow(/did not stub/)
       await expect(
         desktop.evaluate(
           () => void new (process.getBuiltinModule('node:worker_threads').Worker)('', { eval: true }),

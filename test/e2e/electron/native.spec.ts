@@ -25,7 +25,7 @@ test('quits when no context is open', async () => {
   await quitCleanly(desktop)
 })
 
-test('native menus and dialogs', async () => {
+test('configures the native menus and dialogs', async () => {
   const desktop = await startOnMock()
   const { page, home } = desktop
   const poll = expect.configure({ soft: true }).poll
@@ -73,7 +73,7 @@ test('native menus and dialogs', async () => {
     await stubMessageBoxes(desktop, 0)
     await desktop.evaluate(({ app }) => {
       app.emit('open-url', { preventDefault: () => undefined }, 'gatehouse://invalid/<link>')
-      void Promise.reject(new Error('planted'))
+      void Promise.reject(new Error('test error'))
     }, null)
     await poll(() => getMessageBoxes(desktop)).toHaveLength(2)
     expect.soft((await getNativeRecord(desktop)).blockingDialogs).toEqual([])

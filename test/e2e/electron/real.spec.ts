@@ -14,7 +14,7 @@ test.describe('real Electron', () => {
     const code = await desktop.evaluate((_electron, maxOldGenerationSizeMb) => {
       const { Worker } = process.getBuiltinModule('node:worker_threads')
       // Allocate in small chunks: one large allocation past the limit would crash the whole process.
-      const script = 'const kept = []; for (;;) kept.push(new Array(10_000).fill(0))'
+      const script = 'const chunks = []; for (;;) chunks.push(new Array(10_000).fill(0))'
       const worker = new Worker(script, { eval: true, resourceLimits: { maxOldGenerationSizeMb } })
       return new Promise(resolve =>
         worker.once('error', error => resolve(Reflect.get(Object(error), 'code'))),

@@ -56,7 +56,7 @@ async function expectQuitConfirmation(desktop: Desktop): Promise<void> {
   expect((await getNativeRecord(desktop)).blockingDialogs).toEqual([])
 }
 
-test('Linux: two windows on a small Wayland screen', async ({ cluster }) => {
+test('Linux: opens, uses and restores two windows on a small Wayland screen', async ({ cluster }) => {
   const screen = '[{"x":0,"y":0,"width":1280,"height":712}]'
   const env = {
     ...cluster.env,
@@ -187,7 +187,7 @@ async function testWindowRestore(desktop: Desktop): Promise<void> {
   })
 }
 
-test('macOS: terminal shortcuts, and running without a window', async ({ cluster }) => {
+test('macOS: handles terminal shortcuts and keeps running without a window', async ({ cluster }) => {
   const env = { ...cluster.env, MOCK_ELECTRON_PLATFORM: 'darwin', SHELL: '/bin/sh' }
   const desktop = await startOnMock({ home: cluster.home, env })
   const closeWindow = async (page: Page): Promise<void> => {

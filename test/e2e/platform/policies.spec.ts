@@ -32,7 +32,7 @@ const draft = object(admission, 'ValidatingAdmissionPolicy', 'no-frontend', {
   },
 })
 
-test('policy tasks and views', async ({ page, openOverview }) => {
+test('supports common policy tasks', async ({ page, openOverview }) => {
   await openOverview()
   const button = (name: string): Locator => page.getByRole('button', { name, exact: true })
   const grid = page.getByRole('grid', { name: 'Policies' })

@@ -68,13 +68,13 @@ spec:
       - {apiGroups: ['*'], apiVersions: ['*'], operations: [CREATE], resources: ['*']}
   validations:
     - expression: 'false'
-      message: never
+      message: always denied
 ${'    - expression: "[1,2,3,4,5,6,7,8,9,0].all(a, [1,2,3,4,5,6,7,8,9,0].all(b, [1,2,3,4,5,6,7,8,9,0].all(c, [1,2,3,4,5,6,7,8,9,0].all(d, true))))"\n'.repeat(20)}`
 
 const draft = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
-  name: three-at-most
+  name: replica-count
 spec:
   matchConstraints:
     resourceRules:
@@ -84,10 +84,10 @@ spec:
         resources: [deployments]
   validations:
     - expression: object.spec.replicas < 3
-      message: <b>three</b> at most
+      message: <b>too many</b> replicas
 `
 
-test('auditing a draft policy', async ({ page, open }) => {
+test('audits a draft policy', async ({ page, open }) => {
   await open()
 
   await test.step('tests a draft without applying it, and reports an invalid draft', async () => {
@@ -100,9 +100,9 @@ test('auditing a draft policy', async ({ page, open }) => {
     await expect(
       result
         .getByRole('row')
-        .filter({ hasText: /caused by draft.*three-at-most/ })
+        .filter({ hasText: /caused by draft.*replica-count/ })
         .first(),
-    ).toContainText('<b>three</b> at most')
+    ).toContainText('<b>too many</b> replicas')
     await expect(result.getByText(/With the draft: \d+ new/)).toBeVisible()
     await expectAccessible(page)
     await editor.click()

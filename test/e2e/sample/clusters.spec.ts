@@ -24,7 +24,7 @@ spec:
 `
 
 test('compares open contexts side by side and shows the diff for a cell', async ({ page, open }) => {
-  const folder = await mkdtemp(join(tmpdir(), 'fleet-'))
+  const folder = await mkdtemp(join(tmpdir(), 'clusters-'))
   await writeFile(join(folder, 'policies.yaml'), snapshotYaml)
   await open()
   await expect(sidebar(page)).toBeVisible()

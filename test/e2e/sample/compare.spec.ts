@@ -56,7 +56,7 @@ test('compares two objects by keyboard and remembers an ignored field', async ({
   await expect.poll(count).toBe(before)
 })
 
-test('comparing manifests with the cluster', async ({ page, open }) => {
+test('compares manifests with the cluster', async ({ page, open }) => {
   await open()
 
   await test.step('compares YAML with an object, and shows the line of a syntax error', async () => {

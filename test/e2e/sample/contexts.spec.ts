@@ -40,7 +40,7 @@ async function startSilentServer({
   }
 }
 
-test('unreachable contexts', async ({ page, open }) => {
+test('handles unreachable contexts', async ({ page, open }) => {
   const file = join(await mkdtemp(join(tmpdir(), 'contexts-')), 'config')
   const silent = await startSilentServer()
   const broken = await startSilentServer({ hangsUp: true })
@@ -48,7 +48,7 @@ test('unreachable contexts', async ({ page, open }) => {
     name: `cluster-${index}`,
     server: silent.server,
   }))
-  await writeFile(file, kubeconfig([...contexts, { name: 'gone', server: broken.server }]))
+  await writeFile(file, kubeconfig([...contexts, { name: 'offline', server: broken.server }]))
   await open({ kubeconfig: file })
   const grid = page.getByRole('grid', { name: 'Contexts' })
   const filter = page.getByRole('textbox', { name: 'Filter contexts' })
@@ -64,9 +64,9 @@ test('unreachable contexts', async ({ page, open }) => {
   })
 
   await test.step('explains a failed connection, while another context still opens', async () => {
-    await filter.fill('gone')
-    await grid.getByRole('row', { name: /^gone/ }).dblclick()
-    await expect(page.getByRole('main')).toContainText('Cannot connect to gone')
+    await filter.fill('offline')
+    await grid.getByRole('row', { name: /^offline/ }).dblclick()
+    await expect(page.getByRole('main')).toContainText('Cannot connect to offline')
     await expect(page.getByRole('button', { name: 'Retry' }).first()).toBeVisible()
     await expectAccessible(page)
     await page.getByRole('button', { name: 'All contexts' }).first().click()
@@ -77,21 +77,21 @@ test('unreachable contexts', async ({ page, open }) => {
   })
 })
 
-test('kubeconfig files', async ({ page, open }) => {
+test('loads and reloads kubeconfig files', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
   const file = join(folder, 'good')
   await writeFile(file, kubeconfig([{ name: 'first', server: 'https://127.0.0.1:1' }]))
   await writeFile(join(folder, 'bad'), 'apiVersion: v1\nkind: Config\ncontexts: [\n')
   await writeFile(
-    join(folder, 'half'),
-    'apiVersion: v1\nkind: Config\ncontexts: [{name: half, context: {cluster: nowhere, user: nobody}}]\n',
+    join(folder, 'partial'),
+    'apiVersion: v1\nkind: Config\ncontexts: [{name: partial, context: {cluster: missing-cluster, user: missing-user}}]\n',
   )
-  await open({ kubeconfig: ['good', 'bad', 'half'].map(name => join(folder, name)).join(':') })
+  await open({ kubeconfig: ['good', 'bad', 'partial'].map(name => join(folder, name)).join(':') })
   const grid = page.getByRole('grid', { name: 'Contexts' })
 
   await test.step('lists an invalid file and an invalid entry with their errors', async () => {
     await expect(grid.getByRole('row', { name: /^first/ })).toBeVisible()
-    await expect(grid.getByRole('row', { name: /half.*nowhere/ })).toBeVisible()
+    await expect(grid.getByRole('row', { name: /partial.*missing-cluster/ })).toBeVisible()
     await expect(page.getByText(/bad/).first()).toBeVisible()
   })
 
@@ -172,33 +172,33 @@ test('keeps a context open and shows a notice when its kubeconfig entry changes 
   const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
   const file = join(folder, 'config')
   const [oldServer, newServer] = [await startMinimalServer(), await startMinimalServer()]
-  await writeFile(file, kubeconfig([{ name: 'mine', server: oldServer.server }]))
+  await writeFile(file, kubeconfig([{ name: 'staging', server: oldServer.server }]))
   await open({ kubeconfig: file })
-  await page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^mine/ }).dblclick()
+  await page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^staging/ }).dblclick()
   const banner = page.getByRole('banner')
   await expect(banner).toContainText('v1.36.0')
-  await writeFile(file, kubeconfig([{ name: 'mine', server: newServer.server }]))
+  await writeFile(file, kubeconfig([{ name: 'staging', server: newServer.server }]))
   const view = page.getByRole('main').locator('[data-view-active]')
-  await expect(view.getByText('Context mine changed in the kubeconfig (server).')).toBeVisible()
+  await expect(view.getByText('Context staging changed in the kubeconfig (server).')).toBeVisible()
   await expect(banner).toContainText('v1.36.0')
   await view.getByRole('button', { name: 'Reconnect' }).click()
   await expect(view.getByText('changed in the kubeconfig')).toHaveCount(0)
   await expect(banner).toContainText('v1.36.0')
   await writeFile(file, kubeconfig([{ name: 'other', server: 'https://127.0.0.1:1' }]))
-  await expect(view.getByText(/mine was removed from/)).toBeVisible()
+  await expect(view.getByText(/staging was removed from/)).toBeVisible()
   await expect(banner).toContainText('v1.36.0')
   // The context stays in the list while it is open.
   await page.getByRole('button', { name: 'All contexts' }).click()
   await expect(
     page
       .getByRole('grid', { name: 'Contexts' })
-      .getByRole('row', { name: /^mine .*open · removed from kubeconfig/ }),
+      .getByRole('row', { name: /^staging .*open · removed from kubeconfig/ }),
   ).toBeVisible()
   oldServer.close()
   newServer.close()
 })
 
-test('a backend session', async ({ page, open, context }) => {
+test('rejects a reused link and restores tabs after a restart', async ({ page, open, context }) => {
   const dataFolder = await mkdtemp(join(tmpdir(), 'restart-'))
   const app = await open({ dataFolder })
   await openPods(page)

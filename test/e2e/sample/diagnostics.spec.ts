@@ -7,7 +7,7 @@ import { openPods, runCommand } from '../navigation.ts'
 
 const openTab = (page: Page, name: string): Promise<void> => page.getByRole('tab', { name }).click()
 
-test('Diagnostics', async ({ page, open }) => {
+test('shows requests and the log, and saves a support bundle', async ({ page, open }) => {
   const app = await open({})
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
@@ -41,7 +41,7 @@ test('Diagnostics', async ({ page, open }) => {
     // Renderer errors are logged, so this adds a line while the log is paused.
     const dispatchError = () =>
       page.evaluate(() => {
-        void Promise.reject(new Error('made for the log')).catch(error =>
+        void Promise.reject(new Error('test error')).catch(error =>
           window.dispatchEvent(new ErrorEvent('error', { error, message: error.message })),
         )
       })

@@ -6,7 +6,7 @@ const dock = (page: Page) => page.getByRole('region', { name: 'Dock' })
 const tabs = (page: Page) => dock(page).getByRole('tab')
 const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' })
 
-test('the dock', async ({ page, open }) => {
+test('the dock works by keyboard and manages the focus', async ({ page, open }) => {
   await open()
 
   await test.step('opens, resizes, returns the focus and survives a reload, by keyboard', async () => {

@@ -6,7 +6,7 @@ const openExplorer = (page: Page, query = ''): Promise<void> => goTo(page, `api$
 
 const listOperation = 'GET /api/v1/namespaces/{namespace}/configmaps'
 
-test('reading with the API explorer', async ({ page, open }) => {
+test('the API explorer sends read requests', async ({ page, open }) => {
   await open()
 
   await test.step('finds an operation by keyboard, sends it and shows the response', async () => {
@@ -64,12 +64,12 @@ test('reading with the API explorer', async ({ page, open }) => {
     await openOperation(page, getOperation)
     const getPanel = page.getByRole('article', { name: getOperation })
     await getPanel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
-    await getPanel.getByRole('textbox', { name: 'name (required)' }).fill('nothing-of-it')
+    await getPanel.getByRole('textbox', { name: 'name (required)' }).fill('missing')
     await getPanel.getByRole('button', { name: 'Send' }).click()
     await expect(getPanel.getByRole('region', { name: 'Response', exact: true })).toContainText(
       '404 NotFound',
     )
-    await expect(getPanel).toContainText('"nothing-of-it" not found')
+    await expect(getPanel).toContainText('"missing" not found')
   })
 })
 
@@ -80,7 +80,7 @@ async function openOperation(page: Page, operation: string): Promise<void> {
   await expect(page.getByRole('article', { name: operation, exact: true })).toBeVisible()
 }
 
-test('watches, writes and schemas in the API explorer', async ({ page, open }) => {
+test('the API explorer supports watches, schemas and writes', async ({ page, open }) => {
   await open()
 
   await test.step('follows, pauses and stops a watch', async () => {

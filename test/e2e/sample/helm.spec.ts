@@ -5,7 +5,7 @@ import { goTo, openInSidebar } from '../navigation.ts'
 const openTab = (page: Page, name: string): Promise<void> =>
   page.getByRole('tablist', { name: 'Release' }).getByRole('tab', { name }).click()
 
-test('Helm releases', async ({ page, open }) => {
+test('lists Helm releases and shows their details', async ({ page, open }) => {
   let received = ''
   page.on('websocket', socket => socket.on('framereceived', ({ payload }) => (received += payload)))
   await open()

@@ -53,10 +53,10 @@ test.beforeEach(async ({ page }) => {
     throw new Error(`a dialog opened: ${dialog.message()}`)
   })
   await page.addInitScript(() => {
-    const page = window as { longest?: number }
-    page.longest = 0
+    const state = window as { longest?: number }
+    state.longest = 0
     new PerformanceObserver(list => {
-      for (const { duration } of list.getEntries()) page.longest = Math.max(page.longest ?? 0, duration)
+      for (const { duration } of list.getEntries()) state.longest = Math.max(state.longest ?? 0, duration)
     }).observe({ type: 'longtask', buffered: true })
   })
 })
@@ -81,7 +81,7 @@ async function openTab(page: Page, name: string): Promise<void> {
   await expect(panel.locator('p', { hasText: /^Loading/ })).toHaveCount(0)
 }
 
-test('hostile names in lists and in the shell', async ({ page, open }) => {
+test('renders hostile names in lists and navigation as plain text', async ({ page, open }) => {
   const base = await openHostileContext(page, open)
 
   await test.step('lists show hostile names, statuses and messages as text', async () => {
@@ -172,7 +172,7 @@ test('renders every tab of a hostile object as plain text', async ({ page, open 
   // An invalid name is never requested, because it could cause path traversal.
   await navigate(page, `${base}/o/${configMap(attacks.path)}/summary`)
   await expect(page.getByText(/is not a valid name/)).toBeVisible()
-  await expectInert(page, 'a path for a name')
+  await expectInert(page, 'path traversal in a name')
   await reportLongestTask(page, 'objects')
 })
 
@@ -206,7 +206,7 @@ test('stays responsive with 1 MB values, 5,500 keys and 2,000 nesting levels', {
   await reportLongestTask(page, 'large')
 })
 
-test('hostile text in the admission views', async ({ page, open }) => {
+test('renders hostile content in the admission views as plain text', async ({ page, open }) => {
   const base = await openHostileContext(page, open)
 
   await test.step('lists, details and diagrams show hostile webhooks and policies as text', async () => {
@@ -235,7 +235,7 @@ test('hostile text in the admission views', async ({ page, open }) => {
     await navigate(page, `${base}/fleet`)
     const cells = page.getByRole('grid', { name: 'Policies and webhooks by context' }).getByRole('gridcell')
     await cells.first().click()
-    await expectInert(page, 'fleet')
+    await expectInert(page, 'cluster comparison')
     await navigate(page, `${base}/audit`)
     await page.getByRole('button', { name: 'Run audit' }).click()
     await expect(page.getByRole('region', { name: 'Result' }).getByText('Done')).toBeVisible()

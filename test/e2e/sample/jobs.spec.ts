@@ -3,7 +3,7 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, openInSidebar, openPods } from '../navigation.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
 
-test('lists, the palette and shortcuts', async ({ page, open }) => {
+test('navigates with lists, the palette and shortcuts', async ({ page, open }) => {
   await open()
 
   await test.step('opens the sample cluster without a kubeconfig and lists its Pods', async () => {
@@ -85,7 +85,7 @@ test('lists, the palette and shortcuts', async ({ page, open }) => {
 
 const tabs = ['Summary', 'YAML', 'Map', 'History', 'Fields', 'Events'] as const
 
-test('object tabs and admission views', async ({ page, open }) => {
+test('shows object tabs and admission views', async ({ page, open }) => {
   await open()
 
   await test.step('each of the six object tabs has content and is accessible', async () => {

@@ -4,7 +4,7 @@ import { goTo, openPods } from '../navigation.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
-test('columns, filters and selectors', async ({ page, open }) => {
+test('customizes a list with columns, filters and selectors', async ({ page, open }) => {
   const app = await open()
 
   await test.step('saves the hidden columns and column widths of a kind', async () => {
@@ -60,7 +60,7 @@ test('columns, filters and selectors', async ({ page, open }) => {
   })
 })
 
-test('row actions', async ({ page, open }) => {
+test('offers actions on rows', async ({ page, open }) => {
   await open()
 
   await test.step('a Pod has a short menu, and the details pane shows why it crashes', async () => {

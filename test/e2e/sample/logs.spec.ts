@@ -88,12 +88,12 @@ test('opens logs from a list by keyboard, then follows, searches, filters, pause
   await page.keyboard.press('Escape')
 })
 
-test('log filters and display options', async ({ page, open }) => {
+test('applies log filters and display options', async ({ page, open }) => {
   await open()
 
   await test.step('explains a filter without matches and an invalid regular expression', async () => {
     await openLogs(page, 'kind=apps/v1/deployments&ns=shop&name=cart')
-    await field(page, 'Filter lines').fill('no line says this')
+    await field(page, 'Filter lines').fill('no such line')
     await expect(page.getByRole('heading', { name: 'No matching lines' })).toBeVisible()
     await page.getByRole('button', { name: /^Show all [\d,]+ lines$/ }).click()
     await expect(lines(page).nth(5)).toBeVisible()
@@ -167,8 +167,8 @@ test('renders snapshot logs as plain text and reports missing logs', async ({ pa
   const folder = await mkdtemp(join(tmpdir(), 'logs-'))
   const pod = (name: string) =>
     `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}, namespace: shop}\nspec: {containers: [{name: c, image: x}]}\nstatus: {phase: Running}\n`
-  await writeFile(join(folder, 'pods.yaml'), `${pod('told')}---\n${pod('silent')}`)
-  const logs = join(folder, 'namespaces', 'shop', 'pods', 'told', 'c', 'c', 'logs')
+  await writeFile(join(folder, 'pods.yaml'), `${pod('with-logs')}---\n${pod('without-logs')}`)
+  const logs = join(folder, 'namespaces', 'shop', 'pods', 'with-logs', 'c', 'c', 'logs')
   await mkdir(logs, { recursive: true })
   await writeFile(join(logs, 'current.log'), `${hostileLog}\n`)
   await open({ args: ['--snapshot', folder] })
@@ -178,12 +178,12 @@ test('renders snapshot logs as plain text and reports missing logs', async ({ pa
       const [, , context] = location.hash.split('/')
       location.hash = `#/c/${context}/logs?kind=/v1/pods&ns=shop&name=${pod}`
     }, name)
-  await openPodLogs('told')
+  await openPodLogs('with-logs')
   await expect(log(page).getByText('title clipboard end')).toBeVisible()
   await expect(log(page).getByText('reversed ⟨U+202E⟩gnp.exe⟨U+202C⟩ width pay⟨U+200B⟩pal end')).toBeVisible()
   await expect(log(page).getByText('<img src=x onerror=alert(1)> javascript:alert(1) end')).toBeVisible()
   expect(await log(page).locator('a, img, script').count()).toBe(0)
   expect(await findInvisibleCharacters(page)).toEqual([])
-  await openPodLogs('silent')
+  await openPodLogs('without-logs')
   await expect(page.getByRole('heading', { name: 'No logs in this snapshot' })).toBeVisible()
 })

@@ -19,7 +19,7 @@ async function openMap(page: Page, path: string): Promise<void> {
   await expectMapPainted(page)
 }
 
-test('the map of an object', async ({ page, open }) => {
+test('navigates the map of an object', async ({ page, open }) => {
   await open()
 
   await test.step('the graph works by keyboard', async () => {
@@ -78,10 +78,10 @@ test('the map of an object', async ({ page, open }) => {
   })
 })
 
-test('the cluster map', async ({ page, open }) => {
+test('filters and navigates the cluster map', async ({ page, open }) => {
   await open()
 
-  await test.step('Find and Problems only narrow the map', async () => {
+  await test.step('the search field and the "Problems only" toggle filter the map', async () => {
     await openInSidebar(page, 'Map')
     await expectMapPainted(page)
     await expectAccessible(page)
@@ -148,8 +148,8 @@ const ownedConfigMap = (name: string, owner: string) => ({
   },
 })
 const snapshot = [
-  ownedConfigMap('hen', 'egg'),
-  ownedConfigMap('egg', 'hen'),
+  ownedConfigMap('cycle-b', 'cycle-a'),
+  ownedConfigMap('cycle-a', 'cycle-b'),
   { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'other', namespace: 'demo' } },
   {
     apiVersion: 'v1',
@@ -179,7 +179,7 @@ async function openSnapshot(page: Page, open: (options: object) => Promise<unkno
   await openMap(page, 'map?namespace=demo')
 }
 
-test('the map of a snapshot', async ({ page, open }) => {
+test('shows and exports the map of a snapshot', async ({ page, open }) => {
   await openSnapshot(page, open)
 
   await test.step('exports standalone images and escapes cluster content', async () => {
@@ -213,7 +213,7 @@ test('the map of a snapshot', async ({ page, open }) => {
     await expect(details(page).getByRole('button', { name: 'Open', exact: true })).toHaveCount(0)
     await expect(page.getByRole('status').filter({ hasText: /cycle/ })).toBeVisible()
     await expectAccessible(page)
-    await openMap(page, 'o/core/v1/configmaps/demo/hen/tree')
+    await openMap(page, 'o/core/v1/configmaps/demo/cycle-b/tree')
     await button(page, 'Outline').click()
     await expect(outline(page).getByRole('treeitem')).toHaveCount(2)
   })

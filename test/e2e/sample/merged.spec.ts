@@ -13,7 +13,7 @@ test.beforeAll(async () => {
   clusters = await startClusterSet([
     { name: 'east', pods: 40 },
     { name: 'west', pods: 30 },
-    { name: 'asleep', pods: 10 },
+    { name: 'unopened', pods: 10 },
     { name: 'dead', failure: 'refusing' },
     { name: 'login', failure: 'unauthorized' },
     { name: 'denied', failure: 'denying' },
@@ -49,7 +49,7 @@ async function showHomeOnly(page: Page): Promise<void> {
   await expect(contextStatus(page)).toHaveCount(0)
 }
 
-test('a merged list with failing contexts', async ({ page, open }) => {
+test('a merged list tolerates failing contexts', async ({ page, open }) => {
   await openContexts(page, open, 'east', 'west', 'dead', 'login', 'denied', 'notFound', 'silent')
 
   await test.step('shows the status of each context while the others stay live', async () => {
@@ -95,7 +95,7 @@ test('a merged list with failing contexts', async ({ page, open }) => {
   })
 })
 
-test('choosing the contexts of a merged list', async ({ page, open }) => {
+test('adds and removes the contexts of a merged list', async ({ page, open }) => {
   await openContexts(page, open, 'east', 'west')
 
   await test.step('has a URL, filters by context, and opens an object in its own context', async () => {
@@ -139,14 +139,14 @@ test('choosing the contexts of a merged list', async ({ page, open }) => {
     await expect(page.getByRole('option', { name: 'west' })).toBeFocused()
     await page.keyboard.press('Space')
     await expect(page.getByRole('option', { name: 'west' })).toHaveAttribute('aria-selected', 'false')
-    await page.getByRole('textbox', { name: 'Find a context' }).fill('asle')
+    await page.getByRole('textbox', { name: 'Find a context' }).fill('unop')
     await page.keyboard.press('Enter')
-    await expect(page.getByRole('button', { name: 'Open asleep and add it to this list' })).toBeFocused()
+    await expect(page.getByRole('button', { name: 'Open unopened and add it to this list' })).toBeFocused()
     await page.keyboard.press('Escape')
     await expect(button).toBeFocused()
   })
 
-  await test.step('stays live when its home context is closed, and can reopen that context', async () => {
+  await test.step('stays live when the context it was opened from is closed, and can reopen that context', async () => {
     await page.keyboard.press('ControlOrMeta+2')
     await openPods(page)
     await page.getByRole('button', { name: /^Contexts: west/ }).press('Enter')
@@ -175,11 +175,11 @@ test('choosing the contexts of a merged list', async ({ page, open }) => {
     await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
     const rail = page.getByRole('navigation', { name: 'Contexts' })
     await page.getByRole('button', { name: /^Contexts: east/ }).press('Enter')
-    await page.keyboard.type('aslee')
-    await expect(rail.getByRole('button', { name: /asleep/ })).toHaveCount(0)
-    await page.getByRole('button', { name: 'Open asleep and add it to this list' }).press('Enter')
+    await page.keyboard.type('unopen')
+    await expect(rail.getByRole('button', { name: /unopened/ })).toHaveCount(0)
+    await page.getByRole('button', { name: 'Open unopened and add it to this list' }).press('Enter')
     await page.keyboard.press('Escape')
-    await expect(rail.getByRole('button', { name: /asleep/ })).toBeVisible()
+    await expect(rail.getByRole('button', { name: /unopened/ })).toBeVisible()
     await expect(page.getByRole('contentinfo')).toContainText('50 rows')
     await expect(contextStatus(page)).toContainText('Live updates from all 2 contexts')
   })

@@ -24,7 +24,7 @@ async function runInPalette(page: Page, text: string): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-test('the sidebar and preview tabs', async ({ page, open }) => {
+test('navigates with the sidebar and preview tabs', async ({ page, open }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await open()
 
@@ -99,7 +99,7 @@ test('the sidebar and preview tabs', async ({ page, open }) => {
   })
 })
 
-test('tabs and the dock', async ({ page, open }) => {
+test('pins edited tabs and fits the dock in a small window', async ({ page, open }) => {
   await open()
 
   await test.step('editing pins a tab', async () => {

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo } from '../navigation.ts'
 
-test('Deployment dialogs and scaling', async ({ page, open }) => {
+test('opens the dialogs of a Deployment and scales it', async ({ page, open }) => {
   await open()
 
   await test.step('the Delete, Labels and Scale dialogs work by keyboard', async () => {
@@ -139,7 +139,7 @@ test('labels two rows at once and deletes one with its dependents, by keyboard',
   await expect(rows.getByRole('row', { name: /cart/ })).toBeVisible()
 })
 
-test('node operations by keyboard', async ({ page, open }) => {
+test('runs node operations by keyboard', async ({ page, open }) => {
   await open()
 
   await test.step('cordons, drains and uncordons a node, and offers the actions that fit its state', async () => {

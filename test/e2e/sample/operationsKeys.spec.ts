@@ -27,7 +27,7 @@ async function closeReview(page: Page): Promise<void> {
   await expect(page.getByRole('dialog')).toHaveCount(0)
 }
 
-test('dialogs that edit or delete objects', async ({ page, open }) => {
+test('prepares edits and deletions in dialogs', async ({ page, open }) => {
   await open()
 
   await test.step('Roll back shows the changes to the Pod template', async () => {
@@ -49,13 +49,13 @@ test('dialogs that edit or delete objects', async ({ page, open }) => {
     await expect(environment).toBeVisible()
     const name = dialog.getByRole('textbox', { name: 'New variable' }).first()
     if (!(await name.isVisible())) await environment.click()
-    await name.fill('COLOUR')
+    await name.fill('COLOR')
     await dialog.getByRole('textbox', { name: 'Value', exact: true }).first().fill('green')
     await page.keyboard.press('Enter')
-    await expect(dialog.getByRole('textbox', { name: 'COLOUR' })).toHaveValue('green')
+    await expect(dialog.getByRole('textbox', { name: 'COLOR' })).toHaveValue('green')
     await expectAccessible(page)
     await dialog.getByRole('button', { name: 'Review' }).click()
-    await expect(page.getByText(/COLOUR/).first()).toBeVisible()
+    await expect(page.getByText(/COLOR/).first()).toBeVisible()
     await closeReview(page)
   })
 

@@ -22,7 +22,7 @@ async function expectLinkedRowCount(page: Page, grid: string, link: Locator): Pr
   await openOverview(page)
 }
 
-test('the counts on Overview', async ({ page, open }) => {
+test('the counts on Overview link to filtered lists', async ({ page, open }) => {
   // Use a new backend, so that the sample's rollout does not change the counts.
   await open({})
 
@@ -71,7 +71,7 @@ test('the counts on Overview', async ({ page, open }) => {
   })
 })
 
-test('problems and certificates on Overview', async ({ page, open }) => {
+test('Overview shows problems and certificates', async ({ page, open }) => {
   await open()
 
   await test.step('reads TLS Secrets only on request', async () => {

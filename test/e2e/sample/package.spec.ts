@@ -50,7 +50,7 @@ test('electron-builder sets the configured fuses on a dummy executable', async (
 })
 
 test('the packaged app runs outside the project and shows the sample cluster', async ({ page, open }) => {
-  const extractDir = join(folder, 'away')
+  const extractDir = join(folder, 'extracted')
   await extract(packed, extractDir)
   await open({ cli: join(extractDir, 'dist/main/cli.js') })
   await openPods(page)

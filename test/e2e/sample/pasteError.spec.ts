@@ -6,7 +6,7 @@ import { markedRule, paletteStatus, pasteError } from '../pasteError.ts'
 const denial = `The pods "web" is invalid: : ValidatingAdmissionPolicy 'no-latest-tag' with binding\n'no-latest-tag' denied request: images must have a tag other than latest`
 const firstResult = (page: Page) => page.getByRole('option').first()
 
-test('pasted errors', async ({ page, open }) => {
+test('finds the cause of a pasted error', async ({ page, open }) => {
   await open()
   await expect(page.getByRole('region', { name: 'Problems' })).toBeVisible()
 
@@ -61,9 +61,9 @@ test('pasted errors', async ({ page, open }) => {
       '> pods is forbidden: User "dev" cannot\n> get resource "pods" in API group "" in the\n> namespace "blog"',
     )
     await expect(firstResult(page)).toContainText('allowed dev to get pods in namespace blog')
-    await input.fill(denial.replace('no-latest-tag', 'gone'))
+    await input.fill(denial.replace('no-latest-tag', 'deleted-policy'))
     await expect(paletteStatus(page)).toContainText(
-      'ValidatingAdmissionPolicy gone was not found in this context.',
+      'ValidatingAdmissionPolicy deleted-policy was not found in this context.',
     )
     await input.fill('error: the path "web.yaml" does not exist')
     await expect(paletteStatus(page)).toHaveText(/^Error not recognized/)
@@ -71,8 +71,8 @@ test('pasted errors', async ({ page, open }) => {
     await expect(paletteStatus(page)).toContainText('longer than 65,536 characters')
     await expect(page.getByRole('option')).toHaveCount(0)
     await page.keyboard.press('Escape')
-    await goTo(page, 'policies?policy=validating/gone')
-    await expect(page.getByText('Policy gone was not found in this context.')).toBeVisible()
+    await goTo(page, 'policies?policy=validating/deleted-policy')
+    await expect(page.getByText('Policy deleted-policy was not found in this context.')).toBeVisible()
   })
 
   await test.step('links the policy in a condition', async () => {

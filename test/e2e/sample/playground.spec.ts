@@ -17,7 +17,7 @@ async function openPlayground(page: Page, query = ''): Promise<void> {
   }, query)
 }
 
-test('the Playground', async ({ page, open }) => {
+test('the Playground evaluates policies and expressions', async ({ page, open }) => {
   await open()
 
   await test.step('loads a policy from the cluster and shows each of its expressions', async () => {

@@ -1,7 +1,7 @@
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { closeDialogs, goTo } from '../navigation.ts'
 
-test('object search', async ({ page, open }) => {
+test('searches for objects', async ({ page, open }) => {
   await open()
 
   await test.step('opens an object by name without opening its list first', async () => {

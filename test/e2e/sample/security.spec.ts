@@ -1,6 +1,6 @@
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { expect as baseExpect, test as baseTest } from '@playwright/test'
+import {  test as baseTest } from '@playwright/test'
 import { startApp } from '../app.ts'
 import { expect, test } from '../fixtures.ts'
 import { openPods } from '../navigation.ts'
@@ -134,7 +134,7 @@ const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp]
       }, 0),
     /uncaught: thrown on purpose/,
   ],
-  ['a dialog', () => alert('taken'), /dialog: taken/],
+  ['a dialog', () => alert('injected'), /dialog: injected/],
   ['a window', () => void window.open('about:blank'), /window: about:blank/],
 ]
 
@@ -145,16 +145,16 @@ baseTest('the CSP blocks forbidden operations and the page monitor reports them'
   try {
     await page.goto(app.url)
     await openPods(page)
-    await baseExpect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
-    baseExpect(errors).toEqual([])
+    await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
+    expect(errors).toEqual([])
     for (const [name, attempt, expected] of attempts) {
       const before = errors.length
       // Only some attempts throw, so check the reported errors instead.
       await page.evaluate(attempt as (origin: string) => unknown, externalOrigin()).catch(() => null)
-      await baseExpect.poll(() => errors.slice(before).join('\n'), { message: name }).toMatch(expected)
+      await expect.poll(() => errors.slice(before).join('\n'), { message: name }).toMatch(expected)
     }
-    baseExpect(await page.evaluate(() => 'ran' in window)).toBe(false)
-    baseExpect(requestedUrls).toEqual([])
+    expect(await page.evaluate(() => 'ran' in window)).toBe(false)
+    expect(requestedUrls).toEqual([])
   } finally {
     await page.close()
     await app.stop()
@@ -167,7 +167,7 @@ baseTest('the page monitor reports a remote request that no CSP blocks', async (
     route.fulfill({ contentType: 'text/html', body: `<img src="${externalOrigin()}/seen.png">` }),
   )
   await page.goto('http://127.0.0.1:9/')
-  await baseExpect.poll(() => errors.join()).toContain(`remote content: ${externalOrigin()}/seen.png`)
+  await expect.poll(() => errors.join()).toContain(`remote content: ${externalOrigin()}/seen.png`)
 })
 
 test('the page exposes no Node.js or backend globals, and its URL has no token', async ({ page, open }) => {

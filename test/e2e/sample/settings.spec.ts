@@ -34,7 +34,7 @@ async function openYaml(page: Page, key = 'y'): Promise<void> {
   await page.locator('[data-view-active] .cm-content').waitFor()
 }
 
-test('the Settings sections', async ({ page, open }) => {
+test('shows every Settings section', async ({ page, open }) => {
   await open({ kubeconfig: await writeKubeconfig(['eu-prod', 'us-prod', 'dev']) })
 
   await test.step('every section is reachable by keyboard, has a URL and is accessible', async () => {
@@ -102,7 +102,7 @@ test('the Settings sections', async ({ page, open }) => {
   })
 })
 
-test('editor and shortcut settings', async ({ page, open }) => {
+test('applies editor and shortcut settings', async ({ page, open }) => {
   await open()
 
   await test.step('editor settings apply to the YAML view', async () => {

@@ -31,7 +31,7 @@ async function openSnapshotDialog(page: Page): Promise<void> {
 }
 
 test('shows loading progress and can be canceled', async ({ page, open }) => {
-  const folder = await mkdtemp(join(tmpdir(), 'dumps-'))
+  const folder = await mkdtemp(join(tmpdir(), 'snapshots-'))
   await mkdir(join(folder, 'large'))
   const podsYaml = Array.from({ length: 20_000 }, (_, index) => pod(`pod-${index}`)).join('---\n')
   for (let file = 0; file < 12; file++) await writeFile(join(folder, 'large', `${file}.yaml`), podsYaml)
@@ -48,8 +48,8 @@ test('shows loading progress and can be canceled', async ({ page, open }) => {
   await expect(page.getByRole('heading', { name: 'large is not open' })).toBeVisible()
 })
 
-test('the Open snapshot dialog', async ({ page, open }) => {
-  const folder = await mkdtemp(join(tmpdir(), 'dumps-'))
+test('opens snapshots from the dialog and reports errors', async ({ page, open }) => {
+  const folder = await mkdtemp(join(tmpdir(), 'snapshots-'))
   await open({ kubeconfig: await writeKubeconfig(folder) })
 
   await test.step('accepts a dropped path, and explains what to do if the browser hides the path', async () => {
@@ -73,7 +73,7 @@ test('the Open snapshot dialog', async ({ page, open }) => {
   await test.step('reports a path that does not exist', async () => {
     await page.getByRole('button', { name: 'Open snapshot…' }).click()
     const dialog = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
-    await dialog.getByRole('combobox').fill(join(folder, 'nowhere'))
+    await dialog.getByRole('combobox').fill(join(folder, 'missing'))
     await page.keyboard.press('Control+Enter')
     await expect(dialog.getByRole('alert')).toContainText('does not exist')
     await expectAccessible(page)
@@ -99,10 +99,10 @@ test('the Open snapshot dialog', async ({ page, open }) => {
   })
 
   await test.step('opens a file and a folder together by keyboard, and lists the read errors', async () => {
-    await mkdir(join(folder, 'dump'))
-    await writeFile(join(folder, 'dump', 'pods.yaml'), ['a', 'b'].map(pod).join('---\n'))
-    await writeFile(join(folder, 'dump', 'broken.yaml'), 'kind: Pod\n  x: 1\n')
-    await writeFile(join(folder, 'single.yaml'), pod('alone'))
+    await mkdir(join(folder, 'export'))
+    await writeFile(join(folder, 'export', 'pods.yaml'), ['a', 'b'].map(pod).join('---\n'))
+    await writeFile(join(folder, 'export', 'broken.yaml'), 'kind: Pod\n  x: 1\n')
+    await writeFile(join(folder, 'single.yaml'), pod('standalone'))
     await page.getByRole('grid', { name: 'Contexts' }).waitFor()
     await openSnapshotDialog(page)
     const dialog = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
@@ -115,13 +115,13 @@ test('the Open snapshot dialog', async ({ page, open }) => {
     await expect(dialog.getByRole('combobox')).toHaveValue(join(folder, 'single.yaml'))
     await page.keyboard.press('Enter')
     await expect(dialog.getByRole('list', { name: 'Paths to open' })).toContainText('single.yaml')
-    await page.keyboard.type(join(folder, 'dump'))
+    await page.keyboard.type(join(folder, 'export'))
     await page.keyboard.press('Control+Enter')
     // A snapshot opens on Overview, because it may contain no Pods.
     await page.getByRole('heading', { name: /^Overview of (?!Sample)/ }).waitFor()
     await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'Pods' }).click()
     const pods = page.getByRole('grid', { name: 'Pods' })
-    await expect(pods.getByRole('row', { name: /alone/ })).toBeVisible()
+    await expect(pods.getByRole('row', { name: /standalone/ })).toBeVisible()
     await expect(pods.getByRole('row')).toHaveCount(4)
     await expect(page.getByRole('banner')).toContainText('snapshot, read-only')
     await expect(
@@ -131,7 +131,7 @@ test('the Open snapshot dialog', async ({ page, open }) => {
     const problems = page.getByRole('dialog', { name: /^Read errors in/ })
     await expect(problems.getByRole('list', { name: 'Problems' })).toContainText(/broken\.yaml:\d/)
     await expectAccessible(page)
-    await problems.getByRole('textbox', { name: 'Filter problems' }).fill('nothing such')
+    await problems.getByRole('textbox', { name: 'Filter problems' }).fill('no-such-problem')
     await expect(problems.getByRole('list', { name: 'Problems' }).getByRole('listitem')).toHaveCount(0)
   })
 })
@@ -160,7 +160,7 @@ test('opens the snapshot passed with --snapshot and marks the kinds that it does
   page,
   open,
 }) => {
-  const folder = await mkdtemp(join(tmpdir(), 'dumps-'))
+  const folder = await mkdtemp(join(tmpdir(), 'snapshots-'))
   await mkdir(join(folder, 'old'))
   await writeFile(join(folder, 'old', 'all.yaml'), [pod('a'), webhookYaml, eventYaml].join('---\n'))
   await open({

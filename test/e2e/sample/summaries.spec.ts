@@ -5,7 +5,7 @@ import { goTo } from '../navigation.ts'
 
 const section = (page: Page, name: string) => page.getByRole('region', { name, exact: true })
 
-test('summaries of a snapshot', async ({ page, open }) => {
+test('summarizes the objects in a snapshot', async ({ page, open }) => {
   await open({ args: ['--snapshot', join(import.meta.dirname, 'summaries.yaml')] })
 
   await test.step('a list of an unknown kind shows health, and sorts and filters by it', async () => {

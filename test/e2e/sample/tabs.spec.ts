@@ -187,7 +187,7 @@ test('restores tabs, their order and scroll position after a restart without con
   }
 })
 
-test('opening, reordering and closing contexts', async ({ page, open }) => {
+test('opens, reorders and closes contexts', async ({ page, open }) => {
   await open({ kubeconfig: clusters.kubeconfig })
   await expect(contextRow(page)).toBeVisible()
 

@@ -39,7 +39,7 @@ async function selectOption(page: Page, menu: RegExp, text: string): Promise<voi
   await page.keyboard.press('Enter')
 }
 
-test('traces of a kind and of a stored object', async ({ page, open }) => {
+test('traces a kind and a stored object', async ({ page, open }) => {
   await open()
 
   await test.step('lists matching and non-matching steps for a kind, with keyboard navigation', async () => {
@@ -248,9 +248,9 @@ test('reports the time to move through 200 webhooks and 50 policies', { tag: '@s
     await open({ kubeconfig: cluster.kubeconfig })
     await openHostileContext(page)
     await page.evaluate(() => {
-      const page = window as { longest?: number }
+      const state = window as { longest?: number }
       new PerformanceObserver(list => {
-        for (const { duration } of list.getEntries()) page.longest = Math.max(page.longest ?? 0, duration)
+        for (const { duration } of list.getEntries()) state.longest = Math.max(state.longest ?? 0, duration)
       }).observe({ type: 'longtask' })
     })
     await goTo(page, tracePath(checkout, { webhooks: 'allow' }))

@@ -4,7 +4,7 @@ import { expectAccessibleInBothThemes } from '../themes.ts'
 
 const quantityPattern = /^\d+(\.\d+)?(m|Ki|Mi|Gi)?$/
 
-test('usage of Pods, nodes and namespaces', async ({ page, open }) => {
+test('shows the usage of Pods, nodes and namespaces', async ({ page, open }) => {
   await open()
 
   await test.step('Pod and node lists have CPU and memory columns that sort by value and can be hidden', async () => {
@@ -65,7 +65,7 @@ test('usage of Pods, nodes and namespaces', async ({ page, open }) => {
   })
 })
 
-test('events', async ({ page, open }) => {
+test('shows events in a timeline and a list', async ({ page, open }) => {
   await open()
 
   await test.step('a Pod has container charts, and a timeline of its events and changes', async () => {

@@ -13,7 +13,7 @@ test('a complete snapshot shows that the Pods of an allowed Deployment are denie
   await open()
   await page.getByRole('heading', { name: 'Overview of' }).waitFor()
   await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type('dump')
+  await page.keyboard.type('snapshot')
   await page.getByRole('option', { name: /Open snapshot or YAML/ }).click()
   await page.getByRole('combobox', { name: 'Path' }).fill(join(cases, 'setup.yaml'))
   await page.keyboard.press('Control+Enter')

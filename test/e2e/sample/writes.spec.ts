@@ -15,7 +15,7 @@ async function setManifest(page: Page, text: string): Promise<void> {
   await page.keyboard.insertText(text)
 }
 
-test('applying manifests', async ({ page, open }) => {
+test('applies manifests', async ({ page, open }) => {
   await open()
 
   await test.step('applies a manifest after a dry run, and undoes it from History, by keyboard', async () => {
@@ -23,7 +23,7 @@ test('applying manifests', async ({ page, open }) => {
     await runCommand(page, 'apply yaml')
     await setManifest(
       page,
-      'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: written\n  namespace: shop\ndata:\n  colour: green\n',
+      'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: new-config\n  namespace: shop\ndata:\n  color: green\n',
     )
     await expect(activeView(page).getByText('Draft saved')).toBeVisible()
     await expectAccessible(page)
@@ -34,22 +34,22 @@ test('applying manifests', async ({ page, open }) => {
     await page.keyboard.press('ControlOrMeta+Enter')
     const results = page.getByRole('list', { name: 'Results' })
     await expect(results).toContainText('done')
-    await results.getByRole('link', { name: /written/ }).press('Enter')
-    await expect(activeView(page).getByRole('heading', { name: 'written' })).toBeVisible()
+    await results.getByRole('link', { name: /new-config/ }).press('Enter')
+    await expect(activeView(page).getByRole('heading', { name: 'new-config' })).toBeVisible()
     await expect(activeView(page)).toContainText('green')
     await page.evaluate(() => {
       location.hash = '#/c/sample/journal'
     })
-    const undo = activeView(page).getByRole('button', { name: /^Undo .*written/ })
+    const undo = activeView(page).getByRole('button', { name: /^Undo .*new-config/ })
     await expect(undo).toBeVisible()
     await expectAccessible(page)
     await undo.press('Enter')
-    await expect(review).toContainText('written')
+    await expect(review).toContainText('new-config')
     await expectAccessible(page)
     await page.keyboard.press('ControlOrMeta+Enter')
     await expect(review).toHaveCount(0)
     await expect(results.getByText('done', { exact: true })).toBeVisible()
-    await results.getByRole('link', { name: /delete .*written/ }).press('Enter')
+    await results.getByRole('link', { name: /delete .*new-config/ }).press('Enter')
     await expect(
       activeView(page)
         .getByText(/deleted|not found|does not exist/i)
@@ -75,7 +75,7 @@ test('applying manifests', async ({ page, open }) => {
   })
 })
 
-test('tokens and failed requests', async ({ page, open }) => {
+test('shows tokens and failed requests in the results', async ({ page, open }) => {
   await open()
 
   await test.step('shows a token once, until it is discarded', async () => {
@@ -97,18 +97,18 @@ test('tokens and failed requests', async ({ page, open }) => {
     await runCommand(page, 'apply yaml')
     await setManifest(
       page,
-      'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: Not A Name\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: held\n  namespace: Not A Name\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: free\n  namespace: shop\n',
+      'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: Not A Name\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: child-config\n  namespace: Not A Name\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: other-config\n  namespace: shop\n',
     )
     await page.keyboard.press('ControlOrMeta+s')
     const requests = page.getByRole('list', { name: 'Requests' }).getByRole('listitem')
     await expect(requests.filter({ hasText: 'Namespace' })).toContainText('rejected')
-    await expect(requests.filter({ hasText: 'held' })).toContainText(/blocked|rejected/)
+    await expect(requests.filter({ hasText: 'child-config' })).toContainText(/blocked|rejected/)
     await expect(page.getByRole('dialog')).toContainText('1 of 3 requests selected')
     await expect(page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })).toBeEnabled()
     await expectAccessible(page)
     await page.keyboard.press('ControlOrMeta+Enter')
     const results = page.getByRole('list', { name: 'Results' }).getByRole('listitem')
-    await expect(results.filter({ hasText: 'free' })).toContainText('done')
+    await expect(results.filter({ hasText: 'other-config' })).toContainText('done')
     await expect(results.filter({ hasText: 'failed' })).toHaveText([
       /is invalid/,
       /a required request did not succeed/,
@@ -127,13 +127,13 @@ test('opens the editor with the E key and keeps the draft across a reload', asyn
   await expect(manifest(page)).toContainText('kind: Deployment')
   await manifest(page).focus()
   await page.keyboard.press('ControlOrMeta+Home')
-  await page.keyboard.insertText('# a note of mine\n')
+  await page.keyboard.insertText('# draft comment\n')
   await expect(activeView(page).getByText('Draft saved')).toBeVisible()
   const method = activeView(page).getByRole('button', { name: /Method/ })
   await method.press('Enter')
   await page.getByRole('option', { name: /^merge patch/ }).press('Enter')
   await page.reload()
-  await expect(manifest(page)).toContainText('# a note of mine')
+  await expect(manifest(page)).toContainText('# draft comment')
   await expect(method).toContainText('merge patch')
 })
 
@@ -165,7 +165,7 @@ test('opens a file to apply, and preserves its encoding and formatting on save',
   const { dataFolder } = await open({})
   const file = join(dataFolder, 'settings.yaml')
   const text =
-    '\ufeffapiVersion: v1 # as PowerShell writes\r\nkind: "ConfigMap"\r\nmetadata:\r\n    name: from-file\r\n'
+    '\ufeffapiVersion: v1 # saved by PowerShell\r\nkind: "ConfigMap"\r\nmetadata:\r\n    name: from-file\r\n'
   await writeFile(file, text, 'utf16le')
   await expect(page).toHaveURL(/#\/c\//)
   await page.evaluate(() => {
@@ -179,12 +179,12 @@ test('opens a file to apply, and preserves its encoding and formatting on save',
   await expect(activeView(page).getByRole('heading', { name: 'Apply settings.yaml' })).toBeVisible()
   await manifest(page).press('ControlOrMeta+End')
   await page.keyboard.press('ArrowLeft')
-  await page.keyboard.type('-too')
+  await page.keyboard.type('-edited')
   await activeView(page).getByRole('button', { name: 'Save as file…' }).press('Enter')
   await page.getByRole('textbox', { name: 'Folder' }).press('Enter')
   await expect(page.getByRole('dialog')).toContainText('settings-2.yaml')
   expect(await readFile(join(dataFolder, 'settings-2.yaml'), 'utf16le')).toBe(
-    text.replace('-file', '-file-too'),
+    text.replace('-file', '-file-edited'),
   )
 })
 
@@ -196,17 +196,17 @@ test('warns that the draft is unsaved after the backend stops, and prompts befor
     await page.goto(app.url)
     await goTo(page, 'journal')
     await runCommand(page, 'apply yaml')
-    await setManifest(page, '# kept')
+    await setManifest(page, '# saved edit')
     await expect(activeView(page).getByText('Draft saved')).toBeVisible()
   } finally {
     await app.stop()
   }
-  await setManifest(page, '# only here')
+  await setManifest(page, '# unsaved edit')
   await expect(activeView(page).getByText(/^Draft not saved/)).toBeVisible()
   const [unloadDialog] = await Promise.all([
     page.waitForEvent('dialog'),
     page.close({ runBeforeUnload: true }),
   ])
   await unloadDialog.dismiss()
-  await expect(manifest(page)).toContainText('# only here')
+  await expect(manifest(page)).toContainText('# unsaved edit')
 })

@@ -68,56 +68,56 @@ async function editShared(page: Page): Promise<void> {
   }, sharedConfigMapUrl)
   await expect(activeView(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
   await page.keyboard.press('e')
-  await expect(manifest(page)).toContainText('colour: green')
-  await setManifest(page, `# mine\n${configMapYaml('  colour: mine\n  size: small\n')}`)
+  await expect(manifest(page)).toContainText('color: green')
+  await setManifest(page, `# draft comment\n${configMapYaml('  color: yellow\n  size: small\n')}`)
   await expect(savedIndicator(page)).toBeVisible()
 }
 
-test('concurrent edits to the same object', async ({ page, open }) => {
+test('merges concurrent edits to the same object', async ({ page, open }) => {
   await open()
   await goTo(page, 'journal')
   const { other, apply, remove } = await openSecondWriter(page)
 
   await test.step('prompts to resolve conflicts and preserves the draft across a reload', async () => {
-    await apply(configMapYaml('  colour: green\n  size: small\n'))
+    await apply(configMapYaml('  color: green\n  size: small\n'))
     await editShared(page)
-    await apply(configMapYaml('  colour: blue\n  size: large\n'))
+    await apply(configMapYaml('  color: blue\n  size: large\n'))
     const conflicts = activeView(page).getByRole('region', { name: 'Merge conflicts' })
-    await expect(conflicts).toContainText('data.colour')
+    await expect(conflicts).toContainText('data.color')
     await expect(manifest(page)).toContainText('size: large')
-    await expect(manifest(page)).toContainText('colour: mine')
+    await expect(manifest(page)).toContainText('color: yellow')
     await expectAccessible(page)
     await manifest(page).focus()
     await page.keyboard.press('Control+s')
     await expect(activeView(page).getByRole('region', { name: 'Preview' })).toContainText('Dry run result')
     await expect(page.getByRole('dialog')).toHaveCount(0)
     await page.reload()
-    await expect(manifest(page)).toContainText('# mine')
-    await conflicts.getByRole('button', { name: 'Keep draft value: data.colour' }).press('Enter')
+    await expect(manifest(page)).toContainText('# draft comment')
+    await conflicts.getByRole('button', { name: 'Keep draft value: data.color' }).press('Enter')
     await expect(conflicts).toHaveCount(0)
     await expect(manifest(page)).toBeFocused()
-    await expect(manifest(page)).toContainText('colour: mine')
-    await apply(configMapYaml('  colour: red\n  size: large\n'))
-    await conflicts.getByRole('button', { name: 'Use live value: data.colour' }).press('Enter')
+    await expect(manifest(page)).toContainText('color: yellow')
+    await apply(configMapYaml('  color: red\n  size: large\n'))
+    await conflicts.getByRole('button', { name: 'Use live value: data.color' }).press('Enter')
     await expect(conflicts).toHaveCount(0)
-    await expect(manifest(page)).toContainText('colour: red')
-    await expect(manifest(page)).toContainText('# mine')
+    await expect(manifest(page)).toContainText('color: red')
+    await expect(manifest(page)).toContainText('# draft comment')
     await expect(savedIndicator(page)).toBeVisible()
   })
 
   await test.step('two windows share a draft, which is kept when the other window deletes the object', async () => {
     await other.goto(page.url())
-    await expect(manifest(other)).toContainText('# mine')
+    await expect(manifest(other)).toContainText('# draft comment')
     await manifest(other).press('ControlOrMeta+End')
-    await other.keyboard.insertText('# of the other window')
-    await expect(manifest(page)).toContainText('# of the other window')
+    await other.keyboard.insertText('# from the other window')
+    await expect(manifest(page)).toContainText('# from the other window')
     await remove()
     await expect(activeView(page).getByText('The object was deleted from the cluster')).toBeVisible()
-    await expect(manifest(page)).toContainText('# mine')
+    await expect(manifest(page)).toContainText('# draft comment')
   })
 })
 
-test('editing a Deployment', async ({ page, open, context }) => {
+test('edits a Deployment', async ({ page, open, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await open()
 
@@ -128,7 +128,7 @@ test('editing a Deployment', async ({ page, open, context }) => {
     await expect(manifest(page)).toContainText('kind: Deployment')
     await manifest(page).focus()
     await page.keyboard.press('ControlOrMeta+Home')
-    await page.keyboard.insertText('# a note of mine\n')
+    await page.keyboard.insertText('# draft comment\n')
     // Wait for completion to settle, or it would consume the first Escape.
     await expect(savedIndicator(page)).toBeVisible()
     await page.keyboard.press('Escape')
@@ -137,7 +137,7 @@ test('editing a Deployment', async ({ page, open, context }) => {
     await page.keyboard.press('Escape')
     await expect(activeView(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
     await page.keyboard.press('e')
-    await expect(manifest(page)).toContainText('# a note of mine')
+    await expect(manifest(page)).toContainText('# draft comment')
     await activeView(page)
       .getByRole('button', { name: /^Discard/ })
       .press('Enter')
@@ -174,9 +174,9 @@ test('editing a Deployment', async ({ page, open, context }) => {
   })
 
   await test.step('reports a changed immutable field and blocks recreation if the draft is invalid', async () => {
-    const text = (labels: string): string =>
-      `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: cart\n  namespace: shop\nspec:\n  selector:\n    matchLabels:\n      app: ${labels}\n`
-    await setManifest(page, text('other'))
+    const deploymentYaml = (app: string): string =>
+      `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: cart\n  namespace: shop\nspec:\n  selector:\n    matchLabels:\n      app: ${app}\n`
+    await setManifest(page, deploymentYaml('other'))
     await page.keyboard.press('Control+s')
     const changes = activeView(page).getByRole('region', { name: 'Preview' })
     const recreate = changes.getByRole('button', { name: 'Delete and recreate…' })
@@ -194,13 +194,13 @@ test('editing a Deployment', async ({ page, open, context }) => {
   })
 })
 
-test('errors in the editor', async ({ page, open }) => {
+test('shows errors in the editor', async ({ page, open }) => {
   await open()
 
   await test.step('omits the line number for an API server error that has no field', async () => {
     await goTo(page, 'journal')
     await runCommand(page, 'apply yaml')
-    await setManifest(page, configMapYaml('  colour: green\nnothing: 1\n'))
+    await setManifest(page, configMapYaml('  color: green\nunknownField: 1\n'))
     await page.keyboard.press('Control+s')
     const preview = activeView(page).getByRole('region', { name: 'Preview' })
     await expect(preview).toContainText('rejected')

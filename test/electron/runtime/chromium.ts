@@ -27,7 +27,7 @@ export class Chromium {
     this.#socket = socket
     socket.on('message', data => this.#onMessage(JSON.parse(data.toString())))
     socket.on('close', () => {
-      for (const { reject } of this.#pending.values()) reject(new Error('Chromium is gone'))
+      for (const { reject } of this.#pending.values()) reject(new Error('Chromium closed the connection'))
       this.#pending.clear()
     })
   }
@@ -56,7 +56,7 @@ export class Chromium {
     )
     const endpoint = await new Promise<string>((resolve, reject) => {
       child.once('error', reject)
-      child.once('exit', code => reject(new Error(`Chromium ended with ${code} during startup`)))
+      child.once('exit', code => reject(new Error(`Chromium exited with code ${code} during startup`)))
       createInterface({ input: child.stderr as NodeJS.ReadableStream }).on('line', line => {
         const match = /^DevTools listening on (ws:.*)$/.exec(line)
         if (match?.[1] !== undefined) resolve(match[1])

@@ -20,9 +20,9 @@ async function evaluate({ id, code, argument }: EvaluateRequest, electron: objec
   try {
     // biome-ignore lint/security/noGlobalEval: the code comes from the parent test process
     const run = globalThis.eval(`(${code})`) as (electron: object, argument: unknown) => unknown
-    if (process.connected) process.send?.({ type: 'answer', id, value: await run(electron, argument) })
+    if (process.connected) process.send?.({ type: 'response', id, value: await run(electron, argument) })
   } catch (error) {
     if (process.connected)
-      process.send?.({ type: 'answer', id, error: error instanceof Error ? error.stack : String(error) })
+      process.send?.({ type: 'response', id, error: error instanceof Error ? error.stack : String(error) })
   }
 }

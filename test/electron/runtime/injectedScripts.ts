@@ -59,7 +59,7 @@ function createBridge(token: string, localName: string, remoteName: string): Bri
   }
   const call = (id: number, args: readonly unknown[]): unknown => {
     const callId = ++lastCallId
-    const detail = { id, args: args.map(pack), answer: callId }
+    const detail = { id, args: args.map(pack), callId }
     dispatch(new CustomEvent(`${token} call ${remoteName}`, { detail }))
     const result = results.get(callId)
     results.delete(callId)
@@ -68,17 +68,17 @@ function createBridge(token: string, localName: string, remoteName: string): Bri
     return result.value === undefined ? undefined : unpack(result.value)
   }
   window.addEventListener(`${token} call ${localName}`, event => {
-    const { id, args, answer: callId } = (event as CustomEvent).detail
+    const { id, args, callId } = (event as CustomEvent).detail
     let result: { readonly value?: PackedValue; readonly error?: string }
     try {
       result = { value: pack(functions[id]?.(...args.map(unpack))) }
     } catch (error) {
       result = { error: error instanceof Error ? error.message : String(error) }
     }
-    dispatch(new CustomEvent(`${token} answer ${remoteName}`, { detail: { answer: callId, result } }))
+    dispatch(new CustomEvent(`${token} result ${remoteName}`, { detail: { callId, result } }))
   })
-  window.addEventListener(`${token} answer ${localName}`, event => {
-    const { answer: callId, result } = (event as CustomEvent).detail
+  window.addEventListener(`${token} result ${localName}`, event => {
+    const { callId, result } = (event as CustomEvent).detail
     results.set(callId, result)
   })
   return { pack, unpack }
@@ -108,7 +108,7 @@ function initPreload(
     new Proxy(object, {
       get: (target, key, receiver) => {
         if (typeof key === 'symbol' || key in target) return Reflect.get(target, key, receiver)
-        throw new Error(`The stand-in for Electron has no ${name}.${key} in preload scripts.`)
+        throw new Error(`The Electron mock has no ${name}.${key} in preload scripts.`)
       },
     })
   const ipcRenderer = strict('ipcRenderer', {

@@ -13,7 +13,7 @@ export function strict<T extends object>(name: string, target: T): T {
       const value: unknown = Reflect.get(object, key, object)
       if (typeof value === 'function' && key !== 'constructor') return value.bind(object)
       if (value !== undefined || typeof key === 'symbol' || probedKeys.has(key) || key in object) return value
-      throw new Error(`The stand-in for Electron has no ${name}.${key}.`)
+      throw new Error(`The Electron mock has no ${name}.${key}.`)
     },
     set: (object, key, value) => Reflect.set(object, key, value, object),
   })

@@ -67,7 +67,7 @@ export const powerMonitor = strict(
 )
 
 const unhandled = (method: string) => (): never => {
-  throw new Error(`No test answers ${method}.`)
+  throw new Error(`The test did not stub ${method}.`)
 }
 
 type ShowDialog = (...args: { readonly message?: string; readonly defaultPath?: string }[]) => unknown

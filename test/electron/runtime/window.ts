@@ -93,7 +93,7 @@ export class BrowserWindow extends StrictEmitter {
     super('BrowserWindow', events)
     for (const [name, value] of Object.entries(requiredPreferences)) {
       if (options.webPreferences[name] !== value)
-        throw new Error(`The stand-in for Electron has no window without ${name}: ${value}.`)
+        throw new Error(`The Electron mock requires the web preference ${name}: ${value}.`)
     }
     this.#options = options
     const area = screen.getPrimaryDisplay().workArea

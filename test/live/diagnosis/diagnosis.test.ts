@@ -88,7 +88,7 @@ async function waitForAgreement(run: Run): Promise<void> {
       (await runCli(args, { home, env: { KUBECONFIG: kubeconfig } })).stdout
     sources.push(...Object.entries(commandSources(cli, subjects)))
     for (const [name, read] of Object.entries(viewSources(other, subjects)))
-      sources.push([`${name} opened alone`, read])
+      sources.push([`${name} in a new session`, read])
   }
   const open = ['open stream', async () => problemStatements((await stream.loaded()).problems)] as const
   const order = [open, ...shuffled(sources, random), open]

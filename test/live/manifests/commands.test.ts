@@ -139,7 +139,7 @@ describe('manifest input', () => {
     expect(audit).toMatchObject({ code: 1, stdout: expect.stringContaining('2 policies, 1 finding') })
   })
 
-  it('reads folders, -R, globs, lists and standard input in the order of kubectl', async () => {
+  it('reads folders, -R, globs, lists and standard input in the same order as kubectl', async () => {
     for (const [index, name] of ['tree/a.yaml', 'tree/a/b.yaml', 'tree/z.yml'].entries())
       await write(name, configMap(`tree-${index}`))
     const input = configMap('piped')

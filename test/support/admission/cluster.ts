@@ -53,12 +53,12 @@ export const served = {
   failedGroups: new Set(['broken.example.com']),
 }
 
-const group = 'admissionregistration.k8s.io/v1'
+const admissionApiVersion = 'admissionregistration.k8s.io/v1'
 const podRule = { operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['pods'] }
 
 export function policy(name: string, spec: object = {}, overrides: object = {}): KubeObject {
   return {
-    apiVersion: group,
+    apiVersion: admissionApiVersion,
     kind: 'ValidatingAdmissionPolicy',
     metadata: { name, generation: 1 },
     spec: { matchConstraints: { resourceRules: [podRule] }, validations: [{ expression: 'true' }], ...spec },
@@ -68,7 +68,7 @@ export function policy(name: string, spec: object = {}, overrides: object = {}):
 
 export function binding(name: string, policyName: string, spec: object = {}): KubeObject {
   return {
-    apiVersion: group,
+    apiVersion: admissionApiVersion,
     kind: 'ValidatingAdmissionPolicyBinding',
     metadata: { name },
     spec: { policyName, validationActions: ['Deny'], ...spec },
@@ -83,7 +83,7 @@ export function webhooks(phase: 'Mutating' | 'Validating', name: string, ...list
     clientConfig: { service: { namespace: 'acme', name: 'hook', port: 443 }, caBundle: 'good' },
   }
   return {
-    apiVersion: group,
+    apiVersion: admissionApiVersion,
     kind: `${phase}WebhookConfiguration`,
     metadata: { name },
     webhooks: list.map(entry => ({ ...defaults, ...entry })),

@@ -8,7 +8,7 @@ import { ExpressionCache } from '#shared/policy/findings/cache.ts'
 import type { FindingSources } from '#shared/policy/findings/checkInput.ts'
 import { runChecks } from '#shared/policy/findings/runChecks.ts'
 import type { Trial } from '#shared/policy/findings/trials.ts'
-import { served as baseServed, known, namespace, service, slice } from '../admission/cluster.ts'
+import { served, known, namespace, service, slice } from '../admission/cluster.ts'
 import { createEngineTestCluster } from '../admission/engines.ts'
 
 type Fields = Record<string, unknown>
@@ -24,7 +24,7 @@ function resourceInfo(
   kind: string,
   overrides: object = {},
 ): ResourceInfo {
-  const [first] = baseServed.resources
+  const [first] = served.resources
   if (first === undefined) throw new Error('the fixture has no served resources')
   return {
     ...first,
@@ -40,7 +40,7 @@ function resourceInfo(
 
 const clusterScoped = { namespaced: false }
 const resources = [
-  ...baseServed.resources,
+  ...served.resources,
   resourceInfo('apps', 'v1', 'statefulsets', 'StatefulSet'),
   resourceInfo('autoscaling', 'v2', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler'),
   resourceInfo('autoscaling', 'v1', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler', {
@@ -132,14 +132,14 @@ function binding(phase: 'Validating' | 'Mutating', name: string, spec: Fields): 
 
 /**
  * Expands a shorthand document into a healthy object with the given overrides. The shorthands are `hook`,
- * `mutatingHook`, `hooks`, `policy`, `mutatingPolicy`, `binding` and `mutatingBinding`. The `called` key sets
+ * `mutatingHook`, `hooks`, `policy`, `mutatingPolicy`, `binding` and `mutatingBinding`. The `objectName` key sets
  * the object's name. Other documents are returned unchanged.
  */
 function expandShorthand(document: Fields): KubeObject {
   const [[shorthand = '', value] = []] = Object.entries(document)
   const fields = (value ?? {}) as Fields
-  const { called, ...spec } = fields
-  const name = typeof called === 'string' ? called : ''
+  const { objectName, ...spec } = fields
+  const name = typeof objectName === 'string' ? objectName : ''
   switch (shorthand) {
     case 'hook':
       return configuration('Validating', name || 'c', [spec])
@@ -206,7 +206,7 @@ export function createSources(yaml: string, overrides: ClusterOverrides = {}): F
   const inNamespace = (list: readonly KubeObject[], name: string) =>
     known(...list.filter(object => object.metadata.namespace === name))
   const namespaces = [
-    namespace('acme', { own: 'yes' }),
+    namespace('acme', { webhook: 'yes' }),
     namespace('kube-system'),
     namespace('kube-node-lease'),
     namespace('shop', { team: 'shop' }),
@@ -237,7 +237,7 @@ export function createSources(yaml: string, overrides: ClusterOverrides = {}): F
     engines: readEngines(createEngineTestCluster(objects)),
     expressions: new ExpressionCache(),
     trials: overrides.trials ?? [],
-    serving: () => overrides.serving ?? { state: 'unknown', reason: 'nobody looked' },
+    serving: () => overrides.serving ?? { state: 'unknown', reason: 'not checked' },
     calls: overrides.metrics && {
       events: new Map(),
       getEvidence: () => ({
@@ -271,7 +271,7 @@ export function serving(
 
 /** Returns a bound mutating policy that sets the given fields. */
 export function mutatingPolicyYaml(policy: string, binding: string, fields: string): string {
-  return `mutatingPolicy: {called: ${policy}, mutations: [{patchType: ApplyConfiguration, applyConfiguration: {expression: 'Object{${fields}}'}}]}\n---\nmutatingBinding: {called: ${binding}, policyName: ${policy}}`
+  return `mutatingPolicy: {objectName: ${policy}, mutations: [{patchType: ApplyConfiguration, applyConfiguration: {expression: 'Object{${fields}}'}}]}\n---\nmutatingBinding: {objectName: ${binding}, policyName: ${policy}}`
 }
 
 export interface Example {

@@ -118,7 +118,7 @@ export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = 
   'serving-certificate-name': {
     failing: 'hook: {}',
     passing: 'hook: {}',
-    failingState: { serving: serving({}, [{ type: 'name', text: 'For another name.' }]) },
+    failingState: { serving: serving({}, [{ type: 'name', text: 'Hostname mismatch.' }]) },
     passingState: { serving: serving({}) },
   },
   'serving-certificate-expires': {
@@ -171,7 +171,7 @@ export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = 
       passing: `hook: {${podRules}, ${excludeNamespaces('acme', 'kube-system')}}`,
     },
     {
-      failing: `hook: {${podRules}, ${excludeNamespaces('acme')}, matchConditions: [{name: c, expression: 'request.userInfo.username != "nobody"'}]}`,
+      failing: `hook: {${podRules}, ${excludeNamespaces('acme')}, matchConditions: [{name: c, expression: 'request.userInfo.username != "alice"'}]}`,
       passing: `hook: {${podRules}, ${excludeNamespaces('acme')}, matchConditions: [{name: c, expression: 'request.namespace != "kube-system"'}]}`,
     },
   ],
@@ -249,7 +249,7 @@ export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = 
     passing: `policy: {}\n---\nbinding: {matchResources: {resourceRules: [{operations: [CREATE], apiGroups: [''], apiVersions: [v1], resources: ['*']}]}}`,
   },
   'reaches-nothing': {
-    failing: 'hook: {namespaceSelector: {matchLabels: {team: nobody}}}',
+    failing: 'hook: {namespaceSelector: {matchLabels: {team: unknown}}}',
     passing: 'hook: {namespaceSelector: {matchLabels: {team: shop}}}',
   },
   'connect-never-matches': {
@@ -333,7 +333,7 @@ export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = 
   },
   'parameter-builtin-kind': {
     failing: `policy: {paramKind: {apiVersion: v1, kind: ConfigMap}}\n---\nbinding: {paramRef: {name: l, namespace: shop, parameterNotFoundAction: Allow}}`,
-    passing: `policy: {paramKind: {apiVersion: v1, kind: ConfigMap}}\n---\nbinding: {paramRef: {name: l, namespace: shop, parameterNotFoundAction: Allow}}\n---\nbinding: {called: b2, paramRef: {name: l, namespace: shop, parameterNotFoundAction: Allow}}`,
+    passing: `policy: {paramKind: {apiVersion: v1, kind: ConfigMap}}\n---\nbinding: {paramRef: {name: l, namespace: shop, parameterNotFoundAction: Allow}}\n---\nbinding: {objectName: b2, paramRef: {name: l, namespace: shop, parameterNotFoundAction: Allow}}`,
   },
   'expression-invalid': [
     {
@@ -478,8 +478,8 @@ export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = 
       'hooks: [{name: a.x.io, reinvocationPolicy: IfNeeded}, {name: b.x.io, reinvocationPolicy: Never}]',
   },
   'duplicate-webhook-name': {
-    failing: 'hook: {called: one}\n---\nhook: {called: two}',
-    passing: 'hook: {called: one}\n---\nmutatingHook: {called: two}',
+    failing: 'hook: {objectName: one}\n---\nhook: {objectName: two}',
+    passing: 'hook: {objectName: one}\n---\nmutatingHook: {objectName: two}',
   },
   'deprecated-version': {
     failing: `{apiVersion: admissionregistration.k8s.io/v1beta1, kind: ValidatingWebhookConfiguration, metadata: {name: old}, webhooks: []}`,

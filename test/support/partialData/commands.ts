@@ -5,9 +5,9 @@ import { type ProbeResult, toFacts } from './probeResult.ts'
 import { changeManifest, deniedPod, pastedError } from './streams.ts'
 
 export const exemptCommands: Readonly<Record<string, string>> = {
-  contexts: 'reads no cluster',
-  test: 'reads no cluster',
-  serve: 'serves the streams',
+  contexts: 'does not read a cluster',
+  test: 'does not read a cluster',
+  serve: 'covered by the stream probes',
   apply: 'reports the API server’s responses, and previews as diff does',
 }
 

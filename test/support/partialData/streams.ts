@@ -66,7 +66,7 @@ function probe<Name extends keyof Contract & keyof Engine['handlers']>(
     ) => OpenState<never, ValueOf<Contract[Name]>>
     const resolvedParams = await params(target)
     const isSettled = (value: ValueOf<Contract[Name]>): boolean =>
-      !/tate":"loading"|"label":"[^"]*…"/.test(JSON.stringify(value)) && read(value) !== false
+      !/[sS]tate":"loading"|"label":"[^"]*…"/.test(JSON.stringify(value)) && read(value) !== false
     const value = await waitForSettled(notify => open(resolvedParams, notify), isSettled, signal)
     if (!isSettled(value)) throw new Error(`${name} did not finish loading`)
     return read(value) as ProbeResult

@@ -170,7 +170,7 @@ const deadWebhook = (name: string, namespace: string, matched: object): KubeObje
 const backup = deadWebhook('backup', 'retired', rule('', 'configmaps', ['DELETE']))
 const storage = deadWebhook('storage', 'batch', rule('', 'persistentvolumeclaims', ['UPDATE']))
 const retired = object('v1', 'Namespace', 'retired')
-const claim = object('v1', 'PersistentVolumeClaim', 'batch/scratch', {
+const claim = object('v1', 'PersistentVolumeClaim', 'batch/cache', {
   spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
 })
 const quota = object('v1', 'ResourceQuota', 'limited/no-pods', { spec: { hard: { pods: '0' } } })

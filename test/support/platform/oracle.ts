@@ -36,7 +36,7 @@ const probes = {
   // The metrics API has no writes.
   metrics: api => api.send('GET', '/apis/metrics.k8s.io/v1beta1/nodes'),
   deleteContent: ifExists('DELETE', '/api/v1/namespaces/retired/configmaps/content'),
-  updateClaim: ifExists('PATCH', '/api/v1/namespaces/batch/persistentvolumeclaims/scratch', []),
+  updateClaim: ifExists('PATCH', '/api/v1/namespaces/batch/persistentvolumeclaims/cache', []),
 } satisfies Record<string, Probe>
 
 export type RequestName = keyof typeof probes

@@ -56,7 +56,7 @@ export function setUpWritableCluster(): WritableCluster {
       ...(type === undefined ? {} : { 'content-type': type }),
     }
     const response = await sendRequest(fixture.socket, path, {
-      ...{ method, headers },
+      method, headers,
       ...(text === undefined ? {} : { body: text }),
     })
     const warnings = String(response.headers.warning ?? '')

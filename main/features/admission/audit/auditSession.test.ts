@@ -44,7 +44,7 @@ const policy: KubeObject = {
         { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] },
       ],
     },
-    validations: [{ expression: 'object.metadata.name != "x"', message: 'no' }],
+    validations: [{ expression: 'object.metadata.name != "x"', message: 'name must not be x' }],
   },
 }
 const binding: KubeObject = {
@@ -156,7 +156,7 @@ const slowPolicy: KubeObject = {
   spec: {
     ...(policy.spec as object),
     validations: [
-      { expression: 'object.metadata.name != "x"', message: 'no' },
+      { expression: 'object.metadata.name != "x"', message: 'name must not be x' },
       { expression: `${'[1,2,3,4,5,6,7,8].all(a,'.repeat(4)}true${')'.repeat(4)}` },
     ],
   },

@@ -13,7 +13,7 @@ const loaded = (...items: readonly KubeObject[]): ObjectListState => ({
   items,
   staleSince: null,
 })
-const unreadable: ObjectListState = { state: 'unreadable', error: { kind: 'denied', message: 'no' } }
+const unreadable: ObjectListState = { state: 'unreadable', error: { kind: 'denied', message: 'Forbidden' } }
 const limits = policy('limits', { paramKind: { apiVersion: 'rules/v1', kind: 'Limit' } })
 
 it.each<
@@ -66,12 +66,12 @@ it('treats a namespace as missing only if it is not found, not if it is forbidde
   const api = {
     findKind: () => ({ resource: 'namespaces' }),
     get: async ({ name }: { readonly name: string }) => {
-      if (name === 'there') return object('v1', 'Namespace', name)
-      throw new AppError({ kind: name === 'secret' ? 'denied' : 'gone', message: name })
+      if (name === 'existing') return object('v1', 'Namespace', name)
+      throw new AppError({ kind: name === 'forbidden' ? 'denied' : 'gone', message: name })
     },
   } as unknown as ApiClient
-  const missing = await findMissingNamespaces(api, ['there', 'secret', 'nope'], new AbortController().signal)
-  expect(missing).toEqual(['nope'])
-  expect(() => throwIfNamespacesMissing(missing)).toThrow('Namespace not found: “nope”.')
+  const missing = await findMissingNamespaces(api, ['existing', 'forbidden', 'missing'], new AbortController().signal)
+  expect(missing).toEqual(['missing'])
+  expect(() => throwIfNamespacesMissing(missing)).toThrow('Namespace not found: “missing”.')
   expect(() => throwIfNamespacesMissing([])).not.toThrow()
 })

@@ -59,7 +59,7 @@ const sourcePath = 'targets[0].code[0].source'
 
 test.each([
   ['a ClusterPolicy and a Policy', kyvernoDenial, kyvernoRules],
-  ['the same in a JSON log line', JSON.stringify({ error: kyvernoDenial }), kyvernoRules],
+  ['a Kyverno denial in a JSON log line', JSON.stringify({ error: kyvernoDenial }), kyvernoRules],
   [
     'two ValidatingPolicies',
     webhookDenial(

@@ -71,13 +71,13 @@ export class BackgroundSources {
 
   get loading(): number {
     const { metricsPoller, warnings } = this.calls
-    const certificates = (this.#secretCerts?.pendingCount ?? 0) + (this.#prober?.pendingCount ?? 0)
-    return Number(metricsPoller.status.state === 'notRead') + Number(!warnings.isLoaded) + certificates
+    const pendingCerts = (this.#secretCerts?.pendingCount ?? 0) + (this.#prober?.pendingCount ?? 0)
+    return Number(metricsPoller.status.state === 'notRead') + Number(!warnings.isLoaded) + pendingCerts
   }
 
   get notes(): readonly string[] {
-    const certificates = this.#prober?.notes ?? [this.#secretCerts === null ? notCheckedNote : notProbedNote]
-    return [...certificates, this.calls.warnings.gap, ...this.trials.notes].filter(note => note !== '')
+    const certNotes = this.#prober?.notes ?? [this.#secretCerts === null ? notCheckedNote : notProbedNote]
+    return [...certNotes, this.calls.warnings.gap, ...this.trials.notes].filter(note => note !== '')
   }
 
   close(): void {

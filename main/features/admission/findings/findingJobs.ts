@@ -43,8 +43,8 @@ function evaluateSamples(
 ): TrialResults {
   const { owner, matchers, params, samples } = job
   const compiled = expressions.compileTexts(job.texts, job.minor)
-  const locate = (field: string) => ({ ...owner, field: `${owner.field ?? ''}${field}` })
-  const trial = new ExpressionTrial({ getFieldRef: locate, compiled, matchers, params })
+  const getFieldRef = (field: string) => ({ ...owner, field: `${owner.field ?? ''}${field}` })
+  const trial = new ExpressionTrial({ getFieldRef, compiled, matchers, params })
   const namespaces = new Map(itemsOf(store.objects(namespaceQuery)).map(item => [item.metadata.name, item]))
   const deadline = performance.now() + totalTimeoutMs
   for (const { info, namespace } of samples) {

@@ -6,7 +6,7 @@
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { CrdSummaryWatch, LiveView, type LiveViewOptions, type Sources } from '#main/cluster/live/index.ts'
-import { diagnosisSlicer as slicer } from '#main/cluster/watch/index.ts'
+import { diagnosisSlicer } from '#main/cluster/watch/index.ts'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import type { FailureReport, FindingsView, OpenState } from '#shared/ipc/index.ts'
 import { minorOf } from '#shared/kube/index.ts'
@@ -56,14 +56,14 @@ export function openFindings(
   }
   applyOptIns({ readSecrets: secretReadOptIns.has(api), probeServers: serverProbeOptIns.has(api) })
   return liveView.start(async sources => {
-    await slicer.pause()
+    await diagnosisSlicer.pause()
     const minor = minorOf(api.session.state.get().serverVersion)
     const before = {
-      loading: background.loading,
+      pendingCount: background.loading,
       done: background.trials.progress.done,
       completedJobs: expressions.completedJobs,
     }
-    const { checkInput, ...result } = await slicer.run(
+    const { checkInput, ...result } = await diagnosisSlicer.run(
       computeFindings(wrapSources(crds.apply(sources)), { decode, expressions, minor }, background),
     )
     const { done, total } = background.trials.progress
@@ -71,7 +71,7 @@ export function openFindings(
     const view: FindingsView = {
       ...result,
       // Stay in the loading state if data arrived while the checks were running.
-      loading: result.loading || before.loading || expressions.completedJobs - before.completedJobs,
+      loading: result.loading || before.pendingCount || expressions.completedJobs - before.completedJobs,
       trials: { total, done: Math.min(done, before.done) },
       readSecrets: secretReadOptIns.has(api),
       probeServers: serverProbeOptIns.has(api),
@@ -82,7 +82,7 @@ export function openFindings(
       })),
       metrics: status,
     }
-    await slicer.pause()
+    await diagnosisSlicer.pause()
     return { view, report: getAdmissionFailures(view, checkInput) }
   }, applyOptIns)
 }

@@ -35,7 +35,7 @@ export function* computeFindings(
   options: CheckOptions,
   background?: BackgroundSources,
 ): Steps<FindingsResult> {
-  const { sources, loading } = trackLoading(baseSources)
+  const { sources, countLoading } = trackLoading(baseSources)
   const isFullCheck = background !== undefined
   const crds = isFullCheck
     ? sources.readKind('apiextensions.k8s.io', 'CustomResourceDefinition')
@@ -81,7 +81,7 @@ export function* computeFindings(
     engines: isFullCheck ? yield* findEngines(sources, input) : [],
     sources: [...new Map(notes.map(note => [note.kind, note])).values()],
     notes: [...(background?.notes ?? []), ...result.notes].slice(0, maxNotes),
-    loading: loading() + (background?.loading ?? 0) + options.expressions.pending,
+    loading: countLoading() + (background?.loading ?? 0) + options.expressions.pending,
   }
 }
 
@@ -89,10 +89,10 @@ export function* computeFindings(
 const notRequested: ObjectListState = { state: 'loading' }
 
 /** Wraps `sources` to count the reads that are still loading. */
-function trackLoading(sources: Sources): { readonly sources: Sources; readonly loading: () => number } {
-  let loading = 0
+function trackLoading(sources: Sources): { readonly sources: Sources; readonly countLoading: () => number } {
+  let loadingCount = 0
   const count = (list: ObjectListState): ObjectListState => {
-    if (list.state === 'loading') loading += 1
+    if (list.state === 'loading') loadingCount += 1
     return list
   }
   return {
@@ -101,7 +101,7 @@ function trackLoading(sources: Sources): { readonly sources: Sources; readonly l
       read: query => count(sources.read(query)),
       readKind: (group, kind, options) => count(sources.readKind(group, kind, options)),
     },
-    loading: () => loading,
+    countLoading: () => loadingCount,
   }
 }
 

@@ -13,7 +13,7 @@ const received: { names: (string | false | null)[]; bytes: number } = { names: [
 const signal = new AbortController().signal
 
 beforeAll(async () => {
-  ca = new TestCa('hook authority')
+  ca = new TestCa('webhook-ca')
   const { cert, key } = ca.issue('DNS:hook.acme.svc', { isExpired: true })
   server = createTlsServer({ cert: cert + ca.pair.cert, key }, (socket: TLSSocket) => {
     received.names.push(socket.servername)
@@ -50,7 +50,7 @@ async function startTcpServer(onConnection: (socket: Socket) => void): Promise<S
 it('sends SNI, returns an untrusted chain and sends no application data', async () => {
   const stream = streamTo(server)
   const chain = await fetchCertificateChain(stream, 'hook.acme.svc', signal)
-  expect(chain.map(({ subject }) => subject)).toEqual(['CN=test', 'CN=hook authority'])
+  expect(chain.map(({ subject }) => subject)).toEqual(['CN=test', 'CN=webhook-ca'])
   expect(chain[0]?.subjectAltName).toBe('DNS:hook.acme.svc')
   await expect.poll(() => [stream.destroyed, received.names]).toEqual([true, ['hook.acme.svc']])
   expect(received.bytes).toBe(0)

@@ -13,7 +13,7 @@ let server: TestServer
 let session: ClusterSession
 
 beforeAll(async () => {
-  folder = mkdtempSync(path.join(tmpdir(), 'measures-'))
+  folder = mkdtempSync(path.join(tmpdir(), 'metrics-'))
   server = await new TestServer().listen()
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
   session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings })
@@ -56,7 +56,7 @@ it('truncates overlong lines', async () => {
 it('reports forbidden metrics without retrying', async () => {
   server.handler = ({ url }, response) =>
     url === '/metrics' &&
-    json(response, 403, { kind: 'Status', code: 403, reason: 'Forbidden', message: 'no' })
+    json(response, 403, { kind: 'Status', code: 403, reason: 'Forbidden', message: 'Forbidden' })
   const before = server.requestsTo('/metrics').length
   const changed = Promise.withResolvers<void>()
   const poller = new MetricsPoller(session, systemClock, changed.resolve)

@@ -81,7 +81,7 @@ it('increments the generation after a restart', async () => {
 it.each([
   ['(a+)+$ over a long text', `"${'a'.repeat(5000)}!".matches("(a+)+$")`],
   ['nested comprehensions', `${'[1,2,3,4,5,6,7,8,9,10].all(a,'.repeat(12)}true${')'.repeat(12)}`],
-  ['a megabyte of expression', Array(100_000).fill('true').join(' && ')],
+  ['100,000 operands', Array(100_000).fill('true').join(' && ')],
   ['deep nesting', `${'('.repeat(20_000)}1${')'.repeat(20_000)}`],
 ])(
   'returns in time for a pathological expression: %s',

@@ -53,7 +53,7 @@ function harness({ isReadOnly = false, errorMessage = '' } = {}) {
     discovery: new Observable({ resources: [info], failures: [], readAt: 1 }),
     find: () => info,
     findKind: () => null,
-    schema: () => Promise.reject(new AppError({ kind: 'gone', message: 'none' })),
+    schema: () => Promise.reject(new AppError({ kind: 'gone', message: 'schema not found' })),
     session: { isReadOnly, request, state: new Observable({ serverVersion: 'v1.36.3' }) },
   } as unknown as ApiClient
   const watches = {

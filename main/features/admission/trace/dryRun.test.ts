@@ -89,26 +89,26 @@ it('impersonates the user and groups', async () => {
 
 it('returns a denial with its warnings', async () => {
   const { api } = fakeClient(() => {
-    throw new AppError({ kind: 'denied', status: 403, reason: 'Forbidden', message: 'no', warnings: ['w'] })
+    throw new AppError({ kind: 'denied', status: 403, reason: 'Forbidden', message: 'denied by policy', warnings: ['w'] })
   })
   expect(await dryRun(api, request(), null, signal)).toMatchObject({
     allowed: false,
     code: 403,
-    message: 'no',
+    message: 'denied by policy',
     warnings: ['w'],
     object: null,
   })
 })
 
 it.each([
-  ['an unreachable server', { kind: 'unreachable', message: 'away' }, /away/],
+  ['an unreachable server', { kind: 'unreachable', message: 'connection refused' }, /connection refused/],
   ['expired credentials', { kind: 'loginNeeded', status: 401, message: 'sign in' }, /sign in/],
   ...[500, 502, 503, 504].map(
     status =>
       [
         `a server or proxy error ${status}`,
-        { kind: 'serverFault', status, message: 'Internal error occurred: etcd is away' },
-        /etcd is away/,
+        { kind: 'serverFault', status, message: 'Internal error occurred: etcd is unavailable' },
+        /etcd is unavailable/,
       ] as const,
   ),
   [

@@ -10,7 +10,7 @@ it.each([
   ['masks the whole value', `"${value}"`, `"${placeholder}"`],
   ['ignores a seven-character fragment', value.slice(17, 24), value.slice(17, 24)],
   ['ignores ordinary words in the value', 'orders in shop/orders', 'orders in shop/orders'],
-  ['ignores unrelated text', 'a text of something else', 'a text of something else'],
+  ['ignores unrelated text', 'some unrelated log message', 'some unrelated log message'],
 ])('%s', (_name, text, expected) => {
   expect(new FragmentMatcher([value]).replace(text)).toBe(expected)
 })

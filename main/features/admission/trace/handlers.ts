@@ -53,8 +53,8 @@ export function createTraces(deps: TraceDependencies): Traces {
   // The Playground has its own worker, so that a slow expression does not delay traces.
   const playgroundWorker = new AdmissionWorker()
   return {
-    trace: (api, query, signal) => traceOnce({ setup: deps, api, worker, signal }, query),
-    check: (api, query, signal) => dryRunOnce({ setup: deps, api, worker, signal }, query),
+    trace: (api, query, signal) => traceOnce({ deps, api, worker, signal }, query),
+    check: (api, query, signal) => dryRunOnce({ deps, api, worker, signal }, query),
     watch: (api, query, options) => openStream(deps, api, query, { ...options, worker }),
     batch: (api, options) => new TraceBatch(deps, api, { ...options, worker }),
     series: (api, signal, traceAll) => traceSeries(deps, api, { signal, worker }, traceAll),
@@ -64,23 +64,23 @@ export function createTraces(deps: TraceDependencies): Traces {
       'admission.check': async ({ context, query, consented = false }, signal) => {
         const api = deps.contexts.get(context)
         if (api.session.isReadOnly && !consented) throw consentRequiredError(context)
-        return dryRunOnce({ setup: deps, api, worker, signal }, query)
+        return dryRunOnce({ deps, api, worker, signal }, query)
       },
       'admission.testWebhook': async ({ context, consented, ...webhook }, signal) => {
         const api = deps.contexts.get(context)
         if (deps.fromSnapshot(context)) throw snapshotDryRunError(context)
         if (api.session.isReadOnly && !consented) throw consentRequiredError(context)
-        return testWebhook({ setup: deps, api, worker, signal }, webhook)
+        return testWebhook({ deps, api, worker, signal }, webhook)
       },
       'admission.saveTest': async ({ context, query, folder }, signal) => {
         const api = deps.contexts.get(context)
-        const { name, text } = await buildPolicyTest({ setup: deps, api, worker, signal }, query)
+        const { name, text } = await buildPolicyTest({ deps, api, worker, signal }, query)
         return { path: await writeNewFile({ folder, name, content: text, description: 'The test' }) }
       },
       'admission.functions': async ({ minor }) => listFunctions(minor),
       'admission.evaluate': async ({ context, input, query }, signal) => {
         const api = deps.contexts.get(context)
-        const call = { setup: deps, api, worker: playgroundWorker, signal }
+        const call = { deps, api, worker: playgroundWorker, signal }
         const options = { dryRun: false, playgroundInput: input, isForRenderer: true }
         const { state, secrets } = await runOnce(call, query, options)
         if (state.state === 'evaluated') return maskTexts(state.result, secrets)

@@ -46,7 +46,7 @@ const denial = (message: string, code = 403) =>
 
 describe('denial attribution', () => {
   it.each([
-    ['admission webhook "a.b.c" denied the request: no', 403, { webhook: 'a.b.c' }],
+    ['admission webhook "a.b.c" denied the request: missing label', 403, { webhook: 'a.b.c' }],
     ['admission webhook "a.b.c" denied the request without explanation', 400, { webhook: 'a.b.c' }],
     [
       'Internal error occurred: failed calling webhook "a.b.c": failed to call webhook: Post',
@@ -55,7 +55,7 @@ describe('denial attribution', () => {
     ],
     ['admission webhook "a.b.c" does not support dry run', 400, { webhook: 'a.b.c' }],
     [
-      `pods "x" is forbidden: ValidatingAdmissionPolicy 'p' with binding 'b' denied request: no`,
+      `pods "x" is forbidden: ValidatingAdmissionPolicy 'p' with binding 'b' denied request: missing label`,
       422,
       { phase: 'validatingPolicy', name: 'p', binding: 'b' },
     ],
@@ -93,13 +93,13 @@ describe('denial attribution', () => {
       { phase: 'authorization' },
     ],
     ['Deployment.apps "x" is invalid: spec.selector: Required value', 422, { phase: 'schema' }],
-  ])('%s', (message, code, expected) => {
+  ])('attributes the message: %s', (message, code, expected) => {
     expect(attributeDenial(message, code)).toMatchObject(expected)
   })
 
   it('returns null for an unrecognized message', () => {
     expect(attributeDenial('configmaps "x" already exists', 409)).toBeNull()
-    expect(attributeWarning('whatever')).toBeNull()
+    expect(attributeWarning('unrelated warning')).toBeNull()
   })
 })
 
@@ -163,7 +163,7 @@ it('marks steps before a denial as passed and later steps as not reached', () =>
   const steps = [hook('one'), hook('two'), step({})]
   const { trace: result, differences } = mergeDryRun(
     trace(steps, { verdict: 'unknown' }),
-    denial('admission webhook "two" denied the request: no'),
+    denial('admission webhook "two" denied the request: missing label'),
   )
   expect(differences).toEqual([])
   expect(result).toMatchObject({
@@ -189,7 +189,7 @@ it.each([
     'a denial is unexpected',
     {},
     step({}),
-    denial(`ValidatingAdmissionPolicy 'p' with binding 'b' denied request: n`),
+    denial(`ValidatingAdmissionPolicy 'p' with binding 'b' denied request: missing label`),
     /predicted that the request would be allowed/,
   ],
   [
@@ -213,7 +213,7 @@ it.each([
 })
 
 it('attributes a policy warning to its step', () => {
-  const warning = `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'b': odd`
+  const warning = `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'b': too many replicas`
   const { trace: result, differences } = mergeDryRun(
     trace([step({ binding: 'b', outcome: 'unknown' })]),
     response({ warnings: [warning] }),
@@ -244,27 +244,27 @@ it('notes that an ignored failure or a non-match also looks like a pass', () => 
 })
 
 it('marks an ignored evaluation error as observed', () => {
-  const failing = step({ outcome: 'error', certainty: 'unknown', reason: 'It cannot be evaluated.' })
+  const failing = step({ outcome: 'error', certainty: 'unknown', reason: 'Evaluation failed.' })
   expect(mergeDryRun(trace([failing]), response()).trace.steps[0]).toMatchObject({
     outcome: 'error',
     certainty: 'observed',
-    reason: 'It cannot be evaluated. The API server allowed the request.',
+    reason: 'Evaluation failed. The API server allowed the request.',
   })
 })
 
 describe('a denial by a binding with several parameters', () => {
-  const text = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: no`
+  const text = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: missing label`
   const status = { code: 422, reason: 'Invalid', message: text }
-  const build = (param: string, overrides: Partial<TraceStep> = {}) =>
+  const paramStep = (param: string, overrides: Partial<TraceStep> = {}) =>
     step({ binding: 'b', param, ...overrides })
   const observeSteps = (steps: readonly TraceStep[]) =>
     mergeDryRun(trace(steps, { verdict: 'unknown' }), denial(text, 422)).trace.steps
 
   it('prefers the step that predicted the same message', () => {
     const steps = observeSteps([
-      build('a'),
-      build('b', { outcome: 'denied', status: { ...status, message: 'other' } }),
-      build('c', { outcome: 'denied', status }),
+      paramStep('a'),
+      paramStep('b', { outcome: 'denied', status: { ...status, message: 'other' } }),
+      paramStep('c', { outcome: 'denied', status }),
     ])
     expect(steps.map(({ outcome, certainty }) => `${outcome} ${certainty}`)).toEqual([
       'passed predicted',
@@ -274,7 +274,7 @@ describe('a denial by a binding with several parameters', () => {
   })
 
   it('falls back to the step with an unknown outcome', () => {
-    const steps = observeSteps([build('a'), build('b', { outcome: 'unknown', certainty: 'unknown' })])
+    const steps = observeSteps([paramStep('a'), paramStep('b', { outcome: 'unknown', certainty: 'unknown' })])
     expect(steps.map(({ outcome, certainty }) => `${outcome} ${certainty}`)).toEqual([
       'passed predicted',
       'denied observed',
@@ -283,8 +283,8 @@ describe('a denial by a binding with several parameters', () => {
 
   it('adds a separate step if the parameter is ambiguous', () => {
     const steps = observeSteps([
-      build('a'),
-      build('b'),
+      paramStep('a'),
+      paramStep('b'),
       step({ name: 'q', phase: 'validatingWebhook', webhook: 'w', outcome: 'called' }),
     ])
     expect(steps.map(({ outcome }) => outcome)).toEqual(['passed', 'passed', 'called', 'denied'])
@@ -299,8 +299,8 @@ describe('a denial by a binding with several parameters', () => {
 })
 
 describe('denial messages', () => {
-  const text = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: no`
-  const predicted = (message: string) =>
+  const text = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: missing label`
+  const deniedStep = (message: string) =>
     step({
       binding: 'b',
       outcome: 'denied',
@@ -310,27 +310,27 @@ describe('denial messages', () => {
 
   it('reports no difference if the message matches, even with an unknown verdict', () => {
     expect(
-      mergeDryRun(trace([predicted(text)], { verdict: 'unknown' }), denial(text, 422)).differences,
+      mergeDryRun(trace([deniedStep(text)], { verdict: 'unknown' }), denial(text, 422)).differences,
     ).toEqual([])
   })
 
   it('reports both messages if they differ', () => {
-    const { differences } = mergeDryRun(trace([predicted('else')], { verdict: 'unknown' }), denial(text, 422))
-    expect(differences).toEqual([`The denial message differs. API server: ${text} Predicted: else`])
+    const { differences } = mergeDryRun(trace([deniedStep('other message')], { verdict: 'unknown' }), denial(text, 422))
+    expect(differences).toEqual([`The denial message differs. API server: ${text} Predicted: other message`])
   })
 
   it('ignores the network error at the end of a failed call', () => {
-    const build = (end: string) =>
+    const callError = (end: string) =>
       `failed calling webhook "w": failed to call webhook: Post "https://w.a.svc:443/?timeout=1s": ${end}`
     const call = {
       ...hook('w'),
       outcome: 'denied' as const,
       certainty: 'predicted' as const,
-      status: { code: 500, reason: '', message: build('no endpoints') },
+      status: { code: 500, reason: '', message: callError('no endpoints') },
     }
     const { differences } = mergeDryRun(
       trace([call], { verdict: 'denied', status: call.status }),
-      denial(build('refused'), 500),
+      denial(callError('connection refused'), 500),
     )
     expect(differences).toEqual([])
   })
@@ -345,17 +345,17 @@ it('clears isNotReached on steps that the dry run reached', () => {
     ['passed', false],
     ['passed', false],
   ])
-  const text = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: no`
-  const other = mergeDryRun(trace(steps, { verdict: 'denied' }), denial(text, 422))
-  expect(other.trace.steps).toMatchObject([
+  const text = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: missing label`
+  const denied = mergeDryRun(trace(steps, { verdict: 'denied' }), denial(text, 422))
+  expect(denied.trace.steps).toMatchObject([
     { outcome: 'passed', certainty: 'observed' },
     { outcome: 'denied', certainty: 'observed', status: { message: text } },
   ])
 })
 
 describe('policy warnings', () => {
-  const warning = `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'b': odd`
-  const other = `ValidatingAdmissionPolicy 'limits' with binding 'l' denied request: no`
+  const warning = `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'b': too many replicas`
+  const limitsDenial = `ValidatingAdmissionPolicy 'limits' with binding 'l' denied request: missing label`
   const limits = step({ name: 'limits', binding: 'l', outcome: 'denied', certainty: 'unknown' })
 
   it.each<[string, Partial<TraceStep>]>([
@@ -366,7 +366,7 @@ describe('policy warnings', () => {
     const { trace: result } = mergeDryRun(
       trace([limits, step({ binding: 'b', ...overrides })], { verdict: 'unknown' }),
       {
-        ...denial(other, 422),
+        ...denial(limitsDenial, 422),
         warnings: [warning],
       },
     )
@@ -380,7 +380,7 @@ describe('policy warnings', () => {
         verdict: 'unknown',
         warnings: [warning],
       }),
-      denial('admission webhook "w" denied the request: no'),
+      denial('admission webhook "w" denied the request: missing label'),
     )
     expect(differences).toEqual([])
   })

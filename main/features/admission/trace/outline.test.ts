@@ -6,16 +6,16 @@ import { largeTextThreshold, outlineManifest, restoreRequest, serializeIfLarge }
 const text = `apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: own
+  name: settings
   labels: {a: b}
-data: {long: text}
+data: {content: text}
 `
-const request = configMapRequest('shop', 'own')
+const request = configMapRequest('shop', 'settings')
 
 it('keeps only the fields needed to build a request', () => {
   expect(outlineManifest(readManifest(text))).toEqual({
     type: 'objects',
-    objects: [{ object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'own' } }, line: 1 }],
+    objects: [{ object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' } }, line: 1 }],
   })
 })
 
@@ -35,8 +35,8 @@ it("restores the full object and keeps the request's namespace", () => {
     object: {
       apiVersion: 'v1',
       kind: 'ConfigMap',
-      metadata: { name: 'own', namespace: 'shop', labels: { a: 'b' } },
-      data: { long: 'text' },
+      metadata: { name: 'settings', namespace: 'shop', labels: { a: 'b' } },
+      data: { content: 'text' },
     },
   })
   expect(restoreRequest(request, undefined, readManifest)).toBe(request)
@@ -46,11 +46,11 @@ it('restores the old object from its own manifest', () => {
   const old = text.replace('text}', 'before}')
   const updateRequest = {
     ...request,
-    oldObject: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'own' } },
+    oldObject: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' } },
   }
   const { object, oldObject } = restoreRequest(updateRequest, { object: text, oldObject: old }, readManifest)
-  expect(object).toMatchObject({ data: { long: 'text' } })
-  expect(oldObject).toMatchObject({ data: { long: 'before' }, metadata: { labels: { a: 'b' } } })
+  expect(object).toMatchObject({ data: { content: 'text' } })
+  expect(oldObject).toMatchObject({ data: { content: 'before' }, metadata: { labels: { a: 'b' } } })
 })
 
 it('serializes large objects, but not small objects or Secrets', () => {

@@ -62,7 +62,7 @@ export function openSession(
 
 /** Runs a session until its first result. @throws AppError on timeout */
 export async function runOnce(
-  { setup: deps, api, worker, signal }: TraceCall,
+  { deps, api, worker, signal }: TraceCall,
   query: TraceQuery,
   options: RunOptions,
 ) {
@@ -85,7 +85,7 @@ export async function traceOnce(call: TraceCall, query: TraceQuery): Promise<Tra
 
 /** Traces a request, sends it as a dry run, and compares the results. @throws AppError */
 export async function dryRunOnce(call: TraceCall, query: TraceQuery): Promise<DryRunCheckResult> {
-  const { setup: deps, api, signal } = call
+  const { deps, api, signal } = call
   if (deps.fromSnapshot(api.context)) throw snapshotDryRunError(api.context)
   const { state, secrets } = await runOnce(call, query, { dryRun: true })
   const prediction = requireTrace(state)

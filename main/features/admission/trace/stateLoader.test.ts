@@ -104,7 +104,7 @@ it('resends everything to a new worker, and reports when the data became stale',
   put('c1', 'changed')
   loader.refresh()
   expect(objectUpdates(loader.updates(2))[0]?.upserted.length).toBe(3)
-  phase.set({ phase: 'stale', since: 77, reason: { kind: 'unreachable', message: 'gone' } } as SourcePhase)
+  phase.set({ phase: 'stale', since: 77, reason: { kind: 'unreachable', message: 'connection lost' } } as SourcePhase)
   loader.refresh()
   expect(loader.staleSince).toBe(77)
   expect(objectUpdates(loader.updates(2))).toMatchObject([

@@ -137,7 +137,7 @@ export class TraceSession {
   /** Seeds the parse cache for a query's manifest text. */
   setParsed(query: TraceQuery, object: Fields): void {
     if (query.object.type !== 'text') return
-    this.#parsed.set(`whole ${query.object.text}`, { type: 'objects', objects: [{ object, line: 1 }] })
+    this.#parsed.set(`full ${query.object.text}`, { type: 'objects', objects: [{ object, line: 1 }] })
   }
 
   setQuery(query: TraceQuery): void {
@@ -367,7 +367,7 @@ export class TraceSession {
   /** Manifests are parsed in the worker, so that slow input cannot block the main thread. */
   async #parseObject(text: string, query: TraceQuery): Promise<ReturnType<typeof getSingleObject>> {
     const isOutline = this.#isOutlined(text, query)
-    const key = `${isOutline ? 'outline' : 'whole'} ${text}`
+    const key = `${isOutline ? 'outline' : 'full'} ${text}`
     let manifest = this.#parsed.get(key)
     if (manifest === undefined) {
       const job = { type: 'parse', text, isOutline } as const

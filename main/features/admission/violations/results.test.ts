@@ -9,7 +9,7 @@ const pod = (name: string, namespace = 'shop') => ({ apiVersion: 'v1', kind: 'Po
 const createObject = (kind: string, rest: object): KubeObject => ({
   apiVersion: 'x/v1',
   kind,
-  metadata: { name: 'own' },
+  metadata: { name: 'require-owner' },
   ...rest,
 })
 const report = (results: unknown, scope: object | undefined = pod('web')): readonly ReportedFindings[] =>
@@ -19,7 +19,7 @@ const failure = (rest: object = {}) => ({
   policy: 'labels',
   rule: 'team',
   result: 'fail',
-  message: 'no',
+  message: 'missing label',
   ...rest,
 })
 const constraint = (names: readonly string[], totalViolations: number): readonly ReportedFindings[] => {
@@ -28,13 +28,13 @@ const constraint = (names: readonly string[], totalViolations: number): readonly
     group: '',
     version: 'v1',
     enforcementAction: 'deny',
-    message: 'cut…',
+    message: 'truncated…',
   }))
   return [readConstraint(createObject('Owner', { status: { violations, totalViolations } })) ?? []].flat()
 }
 const auditFinding = (name: string, rest: Partial<AuditFinding> = {}): AuditFinding => ({
-  ...{ engine: 'Gatekeeper', kind: 'ConstraintTemplate', policy: 'owner', binding: 'own' },
-  ...{ effect: 'denied', message: 'whole', object: pod(name), ...rest },
+  ...{ engine: 'Gatekeeper', kind: 'ConstraintTemplate', policy: 'owner', binding: 'require-owner' },
+  ...{ effect: 'denied', message: 'full message', object: pod(name), ...rest },
 })
 const window = { start: 0, count: 10 }
 
@@ -63,13 +63,13 @@ it('deduplicates a result across reports and keeps the latest time', () => {
 it('marks a constraint as capped until the audit lists all its violations', () => {
   const reported = constraint(['a'], 3)
   const reportedOnly = mergeResults([], [], reported)
-  expect(reportedOnly.caps).toEqual([{ policy: 'owner', binding: 'own', listed: 1, total: 3 }])
+  expect(reportedOnly.caps).toEqual([{ policy: 'owner', binding: 'require-owner', listed: 1, total: 3 }])
   const all = mergeResults(
     ['a', 'b', 'c'].map(name => auditFinding(name)),
     [],
     reported,
   )
-  expect([all.rows.map(({ message }) => message), all.caps]).toEqual([['whole', 'whole', 'whole'], []])
+  expect([all.rows.map(({ message }) => message), all.caps]).toEqual([['full message', 'full message', 'full message'], []])
   expect(countResults(all, reportedOnly, item => item)).toMatchObject([
     { policy: 'owner', count: 3, reported: 1, isCapped: true, isPartial: false },
   ])
@@ -137,9 +137,9 @@ it("groups a workload's results into one row per rule and result", () => {
     rows.map(({ object, effect, message, members }) => [object.kind, effect, message, members?.length]),
   ).toEqual([
     ['Deployment', 'reported', 'template', 3],
-    ['Deployment', 'reported', 'no', 1],
-    ['Deployment', 'error', 'no', 1],
-    ['Pod', 'reported', 'no', undefined],
+    ['Deployment', 'reported', 'missing label', 1],
+    ['Deployment', 'error', 'missing label', 1],
+    ['Pod', 'reported', 'missing label', undefined],
   ])
   expect(countResults(results, results, ownerOf)).toMatchObject([{ count: 3, reported: 3 }])
   expect(groupRows(rows, 'policy')).toMatchObject([{ violations: 3 }])

@@ -75,8 +75,8 @@ async function findNamespaceBlockers(ctx: OperationContext, target: Target): Pro
   const unavailable = await listUnavailableApiServices(ctx)
   return conditions.flatMap(condition => {
     const type = textAt(condition, 'type')
-    const entry = ownValue(namespaceConditionMessages, type)
-    if (entry === undefined) return []
+    const [severity, text] = ownValue(namespaceConditionMessages, type) ?? []
+    if (severity === undefined) return []
     const objects =
       type === 'NamespaceDeletionDiscoveryFailure' ? unavailable : type.endsWith('Remaining') ? remaining : []
     const relevant =
@@ -84,7 +84,7 @@ async function findNamespaceBlockers(ctx: OperationContext, target: Target): Pro
         ? objects.filter(item => finalizersOf(item.object).length > 0)
         : objects
     return [
-      createConsequence(entry[0], `${entry[1]} Condition message: ${textAt(condition, 'message')}`, relevant),
+      createConsequence(severity, `${text} Condition message: ${textAt(condition, 'message')}`, relevant),
     ]
   })
 }

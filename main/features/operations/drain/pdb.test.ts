@@ -40,12 +40,12 @@ describe('evaluateEviction', () => {
   it.each<[string, EvictionVerdict['type'], ReturnType<typeof pod>, ReturnType<typeof pdb>[]]>([
     ['allows a Pod that no PDB selects', 'allowed', pod(ready, { app: 'other' }), [pdb()]],
     [
-      'an empty selector selects all',
+      'applies a PDB with an empty selector to every Pod',
       'delayed',
       pod(ready, { app: 'other' }),
       [pdb({ spec: { selector: {} } })],
     ],
-    ['a null selector selects nothing', 'allowed', pod(), [pdb({ spec: { selector: null } })]],
+    ['ignores a PDB with a null selector', 'allowed', pod(), [pdb({ spec: { selector: null } })]],
     [
       'allows eviction if disruptionsAllowed is positive',
       'allowed',
@@ -122,17 +122,17 @@ describe('evaluateEviction', () => {
       'web',
       '',
       { conditions: [{ type: 'PodScheduled', message: 'Insufficient cpu' }] },
-      /Pod next is not scheduled \(Insufficient cpu\)/,
+      /Pod web-2 is not scheduled \(Insufficient cpu\)/,
     ],
     [
       'web',
       'n',
       { containerStatuses: [{ state: { waiting: { reason: 'ErrImagePull' } } }] },
-      /Pod next has not started \(ErrImagePull\)/,
+      /Pod web-2 has not started \(ErrImagePull\)/,
     ],
     ['other', '', {}, /Currently healthy: 2 of 3\.$/],
-  ])('describes only the pending Pods that the PDB selects: %s on "%s"', (app, nodeName, status, text) => {
-    const pending = [targetFixture('Pod', { spec: { nodeName }, status }, { name: 'next', labels: { app } })]
+  ])('describes only the pending Pods that the PDB selects (app %s, node "%s")', (app, nodeName, status, text) => {
+    const pending = [targetFixture('Pod', { spec: { nodeName }, status }, { name: 'web-2', labels: { app } })]
     expect(textOf(evaluateEviction(pod(), { all: [pdb()], pending, listError: null }))).toMatch(text)
   })
 

@@ -30,6 +30,9 @@ it('does not leak a permit when a waiter aborts', async () => {
   controller.abort()
   await expect(aborted).rejects.toThrow()
   release()
-  ;(await nextWaiter)()
-  ;(await semaphore.acquire(signal))()
+  const releaseNext = await nextWaiter
+  releaseNext()
+  // This would hang if the aborted waiter had kept the permit.
+  const releaseLast = await semaphore.acquire(signal)
+  releaseLast()
 })

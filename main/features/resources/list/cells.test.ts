@@ -52,7 +52,7 @@ describe('age conversion', () => {
     ['Age', '<invalid>'],
     ['Status', '5m'],
     ['Node', 'ago'],
-  ])('%s %s stays text', (name, text) => {
+  ])('keeps the %s cell %j as text', (name, text) => {
     expect(read(pods, [name], [text])).toEqual([text])
   })
 
@@ -100,6 +100,6 @@ test.each([
   [0, '0'],
   [7, '7'],
   [null, ''],
-] as const)('%j is searched without its age', (cell, text) => {
+] as const)('converts the cell %j to the search text %j', (cell, text) => {
   expect(getCellText(cell)).toBe(text)
 })

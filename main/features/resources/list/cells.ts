@@ -33,8 +33,8 @@ export class CellReader {
       (name, index) => ages.includes(name) || (columns[index]?.type === 'date' && name !== 'created at'),
     )
     this.#creationColumn = names.indexOf('age')
-    this.#durationColumn = names.indexOf(tickingWhile?.age ?? '\0')
-    this.#statusColumn = names.indexOf(tickingWhile?.column ?? '\0')
+    this.#durationColumn = tickingWhile ? names.indexOf(tickingWhile.age) : -1
+    this.#statusColumn = tickingWhile ? names.indexOf(tickingWhile.column) : -1
     this.#columnPools = columns.map(() => new Map())
     this.columns = columns.map(({ name, type, description, priority }, index) => ({
       name,

@@ -76,7 +76,7 @@ async function waitForFrame(
       if (frame !== undefined && predicate(frame)) return frame
       await new Promise(resolve => setTimeout(resolve, 20))
     }
-    throw new Error('no such frame')
+    throw new Error('timed out waiting for a matching frame')
   } finally {
     view.close()
   }
@@ -128,7 +128,7 @@ test('copies rows without waiting for closed contexts', async () => {
   const text = await tables['tables.copy'](
     {
       ...common,
-      sources: ['blue', 'closed', 'green'].map(candidate => createSource(candidate)),
+      sources: ['blue', 'closed', 'green'].map(context => createSource(context)),
       format: 'names',
       keys: [],
     },

@@ -15,7 +15,7 @@ test.each([
   expect(compareNatural(second, first)).toBeGreaterThan(0)
 })
 
-test('only equal texts compare as equal', () => {
+test('only identical strings compare as equal', () => {
   expect(compareNatural('a01', 'a1')).not.toBe(0)
   expect(compareNatural('A', 'a')).not.toBe(0)
   expect(compareNatural('pod-01', 'pod-01')).toBe(0)

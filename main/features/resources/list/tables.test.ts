@@ -67,7 +67,7 @@ async function waitForFrame(
   for (;;) {
     const frame = stream.take()
     if (frame !== undefined && predicate(frame)) return frame
-    if (Date.now() > deadline) throw new Error(`no such frame; the last one was ${JSON.stringify(frame)}`)
+    if (Date.now() > deadline) throw new Error(`no matching frame, last frame: ${JSON.stringify(frame)}`)
     await new Promise<void>(resolve => {
       onNotify = resolve
       setTimeout(resolve, 20)
@@ -121,11 +121,11 @@ describe('tables.view', () => {
   })
 
   test('requests only the selected namespaces', async () => {
-    server.put('till/x')
-    const sources = [{ context: 'blue', resource: pods, namespaces: ['shop', 'till', 'shop'] }]
+    server.put('staging/x')
+    const sources = [{ context: 'blue', resource: pods, namespaces: ['shop', 'staging', 'shop'] }]
     await waitForFrame(isLive, { sources })
     const paths = new Set(server.requests.map(({ path }) => path))
-    expect([...paths].sort()).toEqual(['/api/v1/namespaces/shop/pods', '/api/v1/namespaces/till/pods'])
+    expect([...paths].sort()).toEqual(['/api/v1/namespaces/shop/pods', '/api/v1/namespaces/staging/pods'])
   })
 })
 

@@ -138,7 +138,7 @@ describe('compared with a full sort and filter', () => {
     let window = { start: 0, count: 50 }
     const change = (store: WatchStore) => {
       const name = `pod-${Math.floor(random() * 120)}`
-      const namespace = pick(['shop', 'till'])
+      const namespace = pick(['shop', 'staging'])
       if (random() < 0.25) {
         store.remove(namespace, name)
         return
@@ -202,7 +202,7 @@ describe('compared with a full sort and filter', () => {
     for (let round = 0; round < 200; round++) {
       const index = Math.floor(random() * 31_000)
       if (random() < 0.5) store.remove('shop', `pod-${index}`)
-      else store.put(item(`pod-${index}`, { uid: `again-${round}` }))
+      else store.put(item(`pod-${index}`, { uid: `recreated-${round}` }))
       await new Promise(resolve => setImmediate(resolve))
     }
     let hasFrame = false
@@ -289,19 +289,19 @@ describe('frames', () => {
   test('fall back to readable namespaces when the cluster-wide list is forbidden', () => {
     const { watches, open } = setUp(['blue'])
     const frames = open()
-    const error = { kind: 'denied', message: 'no' } as const
-    watches.phases.get('blue/')!.set({ phase: 'denied', error, readableNamespaces: ['shop', 'till'] })
-    for (const namespace of ['shop', 'till']) {
+    const error = { kind: 'denied', message: 'pods is forbidden' } as const
+    watches.phases.get('blue/')!.set({ phase: 'denied', error, readableNamespaces: ['shop', 'staging'] })
+    for (const namespace of ['shop', 'staging']) {
       const store = watches.stores.get(`blue/${namespace}`)!
       store.setColumns(columns)
       store.put(item('a', { namespace }))
     }
     const frame = frames.take()!
-    expect(frame.rows.map(({ namespace }) => namespace)).toEqual(['shop', 'till'])
+    expect(frame.rows.map(({ namespace }) => namespace)).toEqual(['shop', 'staging'])
     expect(frame.sources.map(({ namespace, status }) => [namespace, status.phase])).toEqual([
       ['', 'denied'],
       ['shop', 'live'],
-      ['till', 'live'],
+      ['staging', 'live'],
     ])
     watches.phases.get('blue/')!.set({ phase: 'live' })
     expect(frames.take()?.sources).toHaveLength(1)
@@ -354,7 +354,7 @@ describe('filters', () => {
     ['|', true],
     ['=', false],
     ['(', false],
-  ])('%j passes: %s', (filter, expected) => {
+  ])('the filter %j matches the row: %s', (filter, expected) => {
     expect(parseFilter(filter, context => context)(row)).toBe(expected)
   })
 })

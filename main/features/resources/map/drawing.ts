@@ -41,7 +41,7 @@ export interface DrawingOptions {
 
 interface Visit {
   readonly id: string
-  readonly facts: readonly GraphResource[]
+  readonly resources: readonly GraphResource[]
   /** IDs of the objects that an ancestor already references. */
   readonly inherited: ReadonlySet<string>
 }
@@ -95,7 +95,7 @@ export class Drawing {
 
   /** Draws the targets of a drawn object's links. */
   addLinks(resource: GraphResource): void {
-    this.#drawLinks({ id: this.#nodeIds.get(resource) ?? '', facts: [resource], inherited: noIds })
+    this.#drawLinks({ id: this.#nodeIds.get(resource) ?? '', resources: [resource], inherited: noIds })
     this.addRoots([])
   }
 
@@ -218,7 +218,7 @@ export class Drawing {
       isUnhealthy(first) ||
       prominent.has(first)
     if (isDrawn && shouldTraverse && inherited !== null && isInGroup(first))
-      this.#queue.push({ id, facts: resources, inherited })
+      this.#queue.push({ id, resources, inherited })
     return id
   }
 
@@ -248,7 +248,7 @@ export class Drawing {
   #visit(visit: Visit): void {
     const { diagnosis, subject } = this.#options
     const { reader } = diagnosis
-    const { id, facts: resources } = visit
+    const { id, resources } = visit
     const inherited = this.#drawLinks(visit)
     // Skip the children of Pods. A Pod can own only PVCs, which are already drawn as links.
     const owners = resources[0]?.kind === podKind && resources[0] !== subject ? [] : resources
@@ -269,7 +269,7 @@ export class Drawing {
   }
 
   /** Returns the IDs that this node and its owners reference. */
-  #drawLinks({ id, facts: resources, inherited }: Visit): ReadonlySet<string> {
+  #drawLinks({ id, resources, inherited }: Visit): ReadonlySet<string> {
     const { reader } = this.#options.diagnosis
     const seen = new Set(inherited)
     const targetsByRelation = new Map<Relation, Set<GraphResource>>()

@@ -1,5 +1,5 @@
 import type { LiveViewOptions } from '#main/cluster/live/index.ts'
-import { type Slicer, diagnosisSlicer as slicer } from '#main/cluster/watch/index.ts'
+import { type Slicer, diagnosisSlicer } from '#main/cluster/watch/index.ts'
 import type { Timer, Unsubscribe } from '#shared/async/index.ts'
 import type { Coverage } from '#shared/ipc/index.ts'
 import type { EvidenceSources } from './evidence.ts'
@@ -101,13 +101,13 @@ export class LiveGraph<Value extends Partial<Coverage>> {
   /** Returns how long to wait before the next computation. Slow computations run less often. */
   async #recompute(): Promise<number> {
     const { clock, now } = this.#options
-    while (this.#reader.evidence.openNext()) await slicer.pause()
-    await this.#reader.loader.update(slicer)
+    while (this.#reader.evidence.openNext()) await diagnosisSlicer.pause()
+    await this.#reader.loader.update(diagnosisSlicer)
     this.#isChanged = false
     this.#reader.evidence.update()
     const start = clock.elapsed()
     const generation = this.#generation
-    const computed = await this.#compute(this.#reader, now(), slicer)
+    const computed = await this.#compute(this.#reader, now(), diagnosisSlicer)
     const value = { ...computed, ...combineCoverage([this.#reader.releaseUnused(), computed]) }
     if (generation !== this.#generation) return 0
     const text = JSON.stringify(value)

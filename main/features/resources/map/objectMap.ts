@@ -53,10 +53,9 @@ export function createObjectMapQuery(
       addConsumers(drawing, reader, subject)
     }
     const { nodes, edges } = drawing.canvas.finish(options)
-    const { omitted } = drawing.canvas
     const count = nodes.reduce(
       (sum, node) => sum + (node.type === 'object' || node.type === 'stack' ? node.count : 0),
-      omitted,
+      drawing.canvas.omitted,
     )
     const subjectNode = nodes.find(node => node.isSubject)
     const state = worse(subjectNode?.health.state ?? null, subjectNode?.descendantHealth ?? null)
@@ -76,7 +75,7 @@ export function createObjectMapQuery(
           isExpanded: true,
           nodes,
           edges,
-          omitted,
+          omitted: drawing.canvas.omitted,
         },
       ],
       omittedGroups: 0,

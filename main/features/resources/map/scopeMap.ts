@@ -25,11 +25,9 @@ interface GroupEntry {
 }
 
 export const maxNodes = 300
-/**
- * Most nodes are later collapsed into their workload's node, so build this many times more nodes than are
- * shown.
- */
+/** Multiplies the node limit while drawing, because most nodes are later collapsed into their workload. */
 const foldRatio = 4
+const minNodesPerGroup = 30
 const maxGroups = 200
 const maxAutoExpanded = 3
 /** Namespaces with at most this many groups start fully expanded. */
@@ -98,7 +96,7 @@ export class ScopeMap {
             id,
             diagnosis,
             options,
-            maxNodes: Math.max(remainingNodes, 30) * foldRatio,
+            maxNodes: Math.max(remainingNodes, minNodesPerGroup) * foldRatio,
             subject: null,
             isInGroup,
             prominent,
@@ -106,7 +104,7 @@ export class ScopeMap {
         : null
       if (entry.release !== undefined) drawing?.addRelease(entry.release)
       if (drawing !== null) notices.push(...drawMembers(drawing, entry, reader.graph, isMember))
-      groups.push(toMapGroup(entry, drawing, options, Math.max(remainingNodes, 30)))
+      groups.push(toMapGroup(entry, drawing, options, Math.max(remainingNodes, minNodesPerGroup)))
       remainingNodes -= groups.at(-1)?.nodes.length ?? 0
     }
     return { groups, omittedGroups: entries.length - visible.length, objects: grouping.size, notices }

@@ -47,7 +47,7 @@ function createClient(base: string, kinds: readonly ResourceInfo[]): ApiClient {
       signal: createSignal(apiRequest),
     }).catch(cause => {
       if (apiRequest.signal?.aborted) throw cause
-      throw new AppError({ kind: 'unreachable', message: 'no answer' })
+      throw new AppError({ kind: 'unreachable', message: 'connection failed' })
     })
     if (!response.ok) {
       const kind = response.status === 404 ? 'gone' : response.status === 403 ? 'denied' : 'serverFault'
@@ -312,7 +312,7 @@ describe('Secrets', () => {
       namespace: 'shop',
       annotations: {
         'kubectl.kubernetes.io/last-applied-configuration': '{"data":{"key":"aHVudGVyMg=="}}',
-        own: 'kept',
+        team: 'payments',
       },
     },
     data: { key: 'aHVudGVyMg==', binary: '/v8A' },
@@ -333,7 +333,7 @@ describe('Secrets', () => {
       expect(JSON.stringify(payload)).not.toMatch(/aHVudGVyMg|hunter2|\/v8A/)
     }
     expect(state()?.object).toMatchObject({
-      metadata: { annotations: { own: 'kept' } },
+      metadata: { annotations: { team: 'payments' } },
       data: {
         key: expect.stringMatching(/^\(7 bytes, fingerprint/),
         binary: expect.stringMatching(/^\(3 bytes/),

@@ -16,7 +16,7 @@ it.each([
   expect(revisions.list().filter(({ isFlapping }) => isFlapping)).toHaveLength(flagged)
 })
 
-it('compares objects without a resourceVersion by content, whatever the order of their fields', () => {
+it('compares objects without a resourceVersion by content, ignoring field order', () => {
   const revisions = new ObservedRevisions()
   const type = { apiVersion: 'v1', kind: 'ComponentStatus' }
   const added = [

@@ -41,7 +41,7 @@ beforeEach(async () => {
   server.handler = ({ method, url }, response) => {
     const pod = (uid: string) => ({ kind: 'Pod', metadata: { name: 'x', namespace: 'a', uid }, spec: {} })
     if (method === 'POST' && url.startsWith('/api/v1/namespaces/a/pods')) {
-      if (url.includes('dryRun=All')) return json(response, 201, pod('tried'))
+      if (url.includes('dryRun=All')) return json(response, 201, pod('dry-run-uid'))
       onWrite(
         uid => json(response, 201, pod(uid)),
         () => response.socket?.destroy(),
@@ -49,7 +49,7 @@ beforeEach(async () => {
       return true
     }
     if (!url.startsWith('/api/v1/namespaces/a/pods/') || !podExists) return false
-    return json(response, 200, pod('found'))
+    return json(response, 200, pod('existing-uid'))
   }
   session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings })
   await waitForState(session, ({ userName }) => userName !== undefined)
@@ -94,11 +94,11 @@ it.each([true, false])(
     expect(isAppError(error) && error.body.message).toMatch(
       /Pod a\/node-debugger-node-1-\w+ may have been created/,
     )
-    const { terminals: open, leftoverPods } = listTerminals()
-    expect(open).toEqual([])
+    const { terminals: openTerminals, leftoverPods } = listTerminals()
+    expect(openTerminals).toEqual([])
     expect(leftoverPods).toMatchObject([{ node: 'node-1', namespace: 'a', isCertain: false }])
     await removeLeftover(leftoverPods[0]?.id ?? '')
-    expect(deletions()).toEqual(exists ? ['{"preconditions":{"uid":"found"}}'] : [])
+    expect(deletions()).toEqual(exists ? ['{"preconditions":{"uid":"existing-uid"}}'] : [])
     expect(listTerminals().leftoverPods).toEqual([])
   },
 )
@@ -107,7 +107,7 @@ it('tracks nothing if the create is forbidden', async () => {
   onWrite = () => undefined
   const { handlers } = terminals
   const { id: plan } = await handlers['terminals.planDebug']({ context: session.context, target }, signal)
-  server.handler = (_request, response) => json(response, 403, { kind: 'Status', message: 'no', code: 403 })
+  server.handler = (_request, response) => json(response, 403, { kind: 'Status', message: 'forbidden', code: 403 })
   await expect(handlers['terminals.openDebug']({ plan, ...size }, signal)).rejects.toMatchObject({
     body: { kind: 'denied' },
   })
@@ -128,11 +128,11 @@ it('reserves a terminal slot while the Pod is being created', async () => {
   // The pending debug terminal holds one of the 50 slots.
   for (let count = 0; count < 49; count++) await open()
   await expect(open()).rejects.toMatchObject({ body: { reason: 'TooManyTerminals' } })
-  respond('made')
+  respond('created-uid')
   const id = await opening
   expect(listTerminals().terminals.map(terminal => terminal.id)).toContain(id)
   await terminals.handlers['terminals.close']({ id }, signal)
   expect(listTerminals().leftoverPods).toMatchObject([{ id, isCertain: true }])
   await removeLeftover(id)
-  expect(deletions()).toEqual(['{"preconditions":{"uid":"made"}}'])
+  expect(deletions()).toEqual(['{"preconditions":{"uid":"created-uid"}}'])
 })

@@ -45,17 +45,17 @@ chmod "$2" "$1/${stagedName}"`
  * 18 on a file/folder mismatch.
  */
 const moveScript = `
-draft=$1 final=$2 may=$3
-if [ -e "$final" ] || [ -L "$final" ]; then
-  if [ "$may" != yes ]; then exit 17; fi
-  if [ -d "$final" ]; then
-    if [ ! -d "$draft/${stagedName}" ]; then exit 18; fi
-    cp -R -P -f "$draft/${stagedName}/." "$final/" && rm -rf -- "$draft"
+staging=$1 dest=$2 overwrite=$3
+if [ -e "$dest" ] || [ -L "$dest" ]; then
+  if [ "$overwrite" != yes ]; then exit 17; fi
+  if [ -d "$dest" ]; then
+    if [ ! -d "$staging/${stagedName}" ]; then exit 18; fi
+    cp -R -P -f "$staging/${stagedName}/." "$dest/" && rm -rf -- "$staging"
     exit
   fi
-  if [ -d "$draft/${stagedName}" ]; then exit 18; fi
+  if [ -d "$staging/${stagedName}" ]; then exit 18; fi
 fi
-mv -f -- "$draft/${stagedName}" "$final" && rm -rf -- "$draft"`
+mv -f -- "$staging/${stagedName}" "$dest" && rm -rf -- "$staging"`
 
 /**
  * Uploads into a staging folder next to the destination, then moves the result into place.

@@ -56,8 +56,8 @@ describe('resolveLocalTarget', () => {
   })
 
   it('rejects a missing folder or an existing file', async () => {
-    await expect(target('~/nothing/new')).rejects.toThrow('does not exist')
-    await expect(target('~/nothing/')).rejects.toThrow('does not exist')
+    await expect(target('~/missing/new')).rejects.toThrow('does not exist')
+    await expect(target('~/missing/')).rejects.toThrow('does not exist')
     await expect(target('~/.kube/config/new')).rejects.toThrow()
     writeFileSync(path.join(home, 'copies/app'), 'x')
     await expect(target('~/copies')).rejects.toThrow('already exists')

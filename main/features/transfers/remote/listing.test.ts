@@ -55,11 +55,11 @@ describe.skipIf(process.platform !== 'linux')('listingScript', () => {
     }
     mkdirSync(path.join(folder, 'inner'))
     symlinkSync('inner', path.join(folder, 'to\nfolder'))
-    symlinkSync('a/b\nc', path.join(folder, 'nowhere'))
+    symlinkSync('a/b\nc', path.join(folder, 'broken-link'))
     const listing = runScript(programs)
     expect([listing.format, listing.isComplete]).toEqual([format, true])
     const byName = new Map(listing.files.map(file => [file.name, file]))
-    expect([...byName.keys()].sort()).toEqual([...unusualNames, 'inner', 'to\nfolder', 'nowhere'].sort())
+    expect([...byName.keys()].sort()).toEqual([...unusualNames, 'inner', 'to\nfolder', 'broken-link'].sort())
     for (const name of unusualNames) {
       const expected =
         format === 'test'
@@ -69,8 +69,8 @@ describe.skipIf(process.platform !== 'linux')('listingScript', () => {
     }
     expect(byName.get('inner')).toMatchObject({ type: 'folder' })
     expect(byName.get('to\nfolder')).toMatchObject({ type: 'link', target: 'inner', isFolderLink: true })
-    expect(byName.get('nowhere')).toMatchObject({ type: 'link', target: 'a/b\nc' })
-    expect(byName.get('nowhere')?.isFolderLink).toBeUndefined()
+    expect(byName.get('broken-link')).toMatchObject({ type: 'link', target: 'a/b\nc' })
+    expect(byName.get('broken-link')?.isFolderLink).toBeUndefined()
   })
 
   it.each(variants)('lists an empty folder with $format', ({ format, programs }) => {

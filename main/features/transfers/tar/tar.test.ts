@@ -56,13 +56,13 @@ it.skipIf(process.platform === 'win32').each(['gnu', 'pax', 'ustar'])(
     }
     symlinkSync('somewhere/else', path.join(folder, 'link'))
     const isBsd = execFileSync('tar', ['--version']).includes('bsdtar')
-    const name = isBsd && format === 'gnu' ? 'gnutar' : format
-    const bytes = execFileSync('tar', ['cf', '-', `--format=${name}`, '-C', folder, '.'], { env })
+    const formatArg = isBsd && format === 'gnu' ? 'gnutar' : format
+    const bytes = execFileSync('tar', ['cf', '-', `--format=${formatArg}`, '-C', folder, '.'], { env })
     for (const size of [1000, 7, bytes.length]) {
       const reader = new TarReader(toChunks(bytes, size))
       const contents = new Map<string, string>()
       for await (const item of reader.items()) {
-        if (item.type === 'corrupt') throw new Error('corrupt')
+        if (item.type === 'corrupt') throw new Error('unexpected corrupt header')
         expect(item.problem).toBe('')
         const chunks: Uint8Array[] = []
         for await (const chunk of item.content) chunks.push(chunk)
@@ -88,7 +88,7 @@ it('skips unread and partially read entries', async () => {
   const bytes = Buffer.concat([file('a', 5000), file('b', 0), file('c', 1024), file('d', 1), tarEnd])
   const seen: string[] = []
   for await (const item of new TarReader(toChunks(bytes, 700)).items()) {
-    if (item.type === 'corrupt') throw new Error('corrupt')
+    if (item.type === 'corrupt') throw new Error('unexpected corrupt header')
     seen.push(`${item.path} ${item.size}`)
     if (item.path === 'a') for await (const _ of item.content) break
   }

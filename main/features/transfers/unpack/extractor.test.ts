@@ -102,7 +102,7 @@ async function unpack(
 }
 
 const rootEntry: EntrySpec = { path: 'c/', type: '5', mode: 0o755 }
-const lastEntry: EntrySpec = { path: 'c/last', content: 'the rest goes on' }
+const lastEntry: EntrySpec = { path: 'c/last', content: 'valid content' }
 
 /** Each case has a label, the entries, the expected reason and optional file system rules. */
 const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileSystemRules>?][] = [
@@ -191,7 +191,7 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
     [{ path: 'c/link', type: '1', target: '/etc/passwd' }],
     /hard link points outside/,
   ],
-  ['a hard link to a missing file', [{ path: 'c/link', type: '1', target: 'c/nothing' }], /not copied/],
+  ['a hard link to a missing file', [{ path: 'c/link', type: '1', target: 'c/missing' }], /not copied/],
   [
     'a hard link through a link',
     [
@@ -203,7 +203,7 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
   ['a character device', [{ path: 'c/null', type: '3' }], /Devices/],
   ['a block device', [{ path: 'c/sda', type: '4' }], /Devices/],
   ['a pipe', [{ path: 'c/pipe', type: '6' }], /pipe/],
-  ['an unknown type', [{ path: 'c/what', type: 'Z', content: 'x' }], /special files/],
+  ['an unknown type', [{ path: 'c/unknown', type: 'Z', content: 'x' }], /special files/],
   [
     'a duplicate file',
     [
@@ -296,8 +296,8 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
   ],
 ]
 
-describe('skips unsafe entries and extracts the rest', () => {
-  it.each(unsafeCases)('%s', async (_, entries, reason, rules = {}) => {
+describe('unsafe entries', () => {
+  it.each(unsafeCases)('skips %s and extracts the rest', async (_, entries, reason, rules = {}) => {
     // If the malicious entry uses the same name, the valid one is skipped instead.
     const skipped = await unpack([rootEntry, ...entries, lastEntry], { ...linux, ...rules })
     expect([...skipped.values()].join('\n')).toMatch(reason)
@@ -308,7 +308,7 @@ describe('skips unsafe entries and extracts the rest', () => {
     const hasNameConflict =
       [...skipped.keys()].includes('c/last') || entries.some(({ path: name }) => name === 'c')
     if (!hasNameConflict)
-      expect(readFileSync(path.join(destination, 'last'), 'utf8')).toMatch(/^(the rest goes on|x)$/)
+      expect(readFileSync(path.join(destination, 'last'), 'utf8')).toMatch(/^(valid content|x)$/)
     for (const name of skipped.keys())
       if (name.startsWith('c/b')) expect(existsSync(path.join(destination, name.slice(2)))).toBe(false)
   })
@@ -324,7 +324,7 @@ it.skipIf(process.platform === 'win32')(
         { path: 'c/open', content: 'x', mode: 0o666 },
         { path: 'c/closed/', type: '5', mode: 0 },
         { path: 'c/closed/file', content: 'in', mode: 0 },
-        { path: 'c/deep/er/file', content: 'deep' },
+        { path: 'c/deep/nested/file', content: 'deep' },
         { path: 'c/deep/link', type: '2', target: '../tool' },
         { path: 'c/loop', type: '2', target: 'loop' },
         { path: 'c/hard', type: '1', target: 'c/tool' },

@@ -156,7 +156,7 @@ describe('responses', () => {
 
   test('rejects invalid JSON without quoting it', async () => {
     const body = (async function* () {
-      yield Buffer.from('upstream is asleep')
+      yield Buffer.from('upstream unavailable')
     })()
     const api = { session: { request: async () => ({ body }) } } as unknown as ApiClient
     const endpoint = detectEndpoint(service('prometheus-operated', [{ name: 'web', port: 9090 }]))
@@ -166,7 +166,7 @@ describe('responses', () => {
     await expect(
       readHistory({ api, service: endpoint, ref, range: '1h', now: 0, signal }),
     ).rejects.toMatchObject({
-      body: { kind: 'serverFault', message: expect.not.stringContaining('asleep') },
+      body: { kind: 'serverFault', message: expect.not.stringContaining('upstream') },
     })
   })
 })
@@ -179,7 +179,7 @@ test('reports an internal error during the search', async () => {
   const api = {
     session: { state: new Observable({ phase: 'ready' }) },
     list: async () => {
-      throw new TypeError('a mistake')
+      throw new TypeError('unexpected error')
     },
   } as unknown as ApiClient
   const search = new PrometheusSearch(api, {

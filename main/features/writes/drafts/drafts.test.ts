@@ -72,7 +72,7 @@ it('deletes partial files but keeps drafts sent by another process', async () =>
   const other = createDrafts()
   const sentElsewhere = await openDraft(other, 'a: 2')
   await other.markSent(sentElsewhere, [])
-  writeFileSync(join(folder, `${randomUUID()}.txt`), 'cut off')
+  writeFileSync(join(folder, `${randomUUID()}.txt`), 'truncated')
   writeFileSync(join(folder, `${randomUUID()}.json.1.tmp`), '{')
   await drafts.clear()
   expect(idsOnDisk()).toEqual(new Set([sentElsewhere]))

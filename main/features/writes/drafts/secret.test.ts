@@ -9,7 +9,7 @@ it.each([
   'kind: "Sec\\\n  ret"',
   '? kind\n: Secret',
   'kind: SecretList',
-  'kind: !!str Secret # of the shop',
+  'kind: !!str Secret # a comment',
   'kind: &kind Secret',
   'kind: >-\n  Secret',
   'stringData: { a: b }',

@@ -14,7 +14,7 @@ import { type StoredEntry, WriteHistory } from './writeHistory.ts'
 
 let folder: string
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'journal-'))
+  folder = mkdtempSync(join(tmpdir(), 'history-'))
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
@@ -47,7 +47,7 @@ it('skips a truncated line and keeps the file private', async () => {
   const history = new WriteHistory(folder, fail)
   const id = history.add(entry('a'))
   const file = join(folder, 'journal.jsonl')
-  appendFileSync(file, '{"id":"cut of')
+  appendFileSync(file, '{"id":"truncated')
   const reopened = new WriteHistory(folder, fail)
   expect((await reopened.find(id)).title).toBe('a')
   expect((await reopened.search(query)).total).toBe(1)
@@ -59,20 +59,20 @@ it('skips a truncated line and keeps the file private', async () => {
 
 it('clears memory and both files, then accepts new entries', async () => {
   const earlier = new WriteHistory(folder, fail)
-  const old = earlier.add(entry('of an earlier run'))
+  const old = earlier.add(entry('entry from a previous session'))
   const file = join(folder, 'journal.jsonl')
-  writeFileSync(`${file}.1`, readFileSync(file, 'utf8').replace(old, 'older'))
+  writeFileSync(`${file}.1`, readFileSync(file, 'utf8').replace(old, 'rotated-id'))
   const history = new WriteHistory(folder, fail)
-  const id = history.add(entry('of this run'))
+  const id = history.add(entry('entry from this session'))
   expect((await history.search(query)).total).toBe(3)
   const version = history.version.get()
   history.clear()
   expect(history.version.get()).toBeGreaterThan(version)
   expect([existsSync(file), existsSync(`${file}.1`)]).toEqual([false, false])
   expect((await history.search(query)).total).toBe(0)
-  for (const clearedId of [id, old, 'older'])
+  for (const clearedId of [id, old, 'rotated-id'])
     await expect(history.find(clearedId)).rejects.toThrow('no longer in the change history')
-  history.add(entry('after'))
+  history.add(entry('new entry'))
   for (const instance of [history, new WriteHistory(folder, fail)])
     expect((await instance.search(query)).total).toBe(1)
   if (process.platform !== 'win32') expect(statSync(file).mode & 0o077).toBe(0)

@@ -27,8 +27,8 @@ it.each([
 })
 
 it('withValue creates missing parents', () => {
-  const path = parseServerPath('.spec.list[name="new"].deep.er', [])
-  const expected = { ...object, spec: { ...object.spec, list: [{ name: 'new', deep: { er: 1 } }] } }
+  const path = parseServerPath('.spec.list[name="new"].nested.value', [])
+  const expected = { ...object, spec: { ...object.spec, list: [{ name: 'new', nested: { value: 1 } }] } }
   expect(withValue(object, path, 1)).toEqual(expected)
 })
 
@@ -41,6 +41,6 @@ it('withoutValue removes empty parents and does not mutate its input', () => {
     ...object,
     spec: { containers: [{ name: 'web' }, { name: 'a"b' }] },
   })
-  expect(withoutValue(object, ['nowhere', 'at', 'all'])).toEqual(object)
+  expect(withoutValue(object, ['missing', 'nested', 'field'])).toEqual(object)
   expect(object).toEqual(before)
 })

@@ -4,7 +4,7 @@ import {
   applyChanges,
   type Change,
   compare,
-  listChanges as objectChanges,
+  listChanges,
   type Shape,
 } from '#shared/diff/index.ts'
 import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
@@ -308,7 +308,7 @@ async function traceAdmission(
 
 /** Applies the requested changes to the live object, which gives the input to admission. */
 function toAdmissionInput(live: KubeObject, result: KubeObject, intent: unknown, shape: Shape): unknown {
-  const requested = objectChanges(compare(live, result, { shape })).flatMap((change): readonly Change[] => {
+  const requested = listChanges(compare(live, result, { shape })).flatMap((change): readonly Change[] => {
     const after = valueAt(intent, change.path) ?? undefined
     if (change.kind === 'moved') return [change]
     if (change.kind === 'removed') return after === undefined ? [change] : []

@@ -8,10 +8,10 @@ const request = (title: string, after: readonly number[]): PlannedRequest => ({
   ...{ after: [...after] },
 })
 const steps = [
-  request('refused', []),
-  request('needs it', [0]),
-  request('needs that', [1]),
-  request('free', []),
+  request('prerequisite', []),
+  request('direct dependent', [0]),
+  request('indirect dependent', [1]),
+  request('independent', []),
 ]
 
 /** Runs the waiting steps and returns the final phases. */
@@ -37,7 +37,7 @@ it('fails only the dependents of a failed step', async () => {
   ])
 })
 
-it('runs steps whose prerequisites were skipped or succeed', async () => {
+it('runs steps whose prerequisites succeeded or were skipped', async () => {
   expect(await execute(['skipped', 'waiting', 'waiting', 'done'])).toEqual([
     ...(['skipped', 'done', 'done', 'done'] as const),
   ])

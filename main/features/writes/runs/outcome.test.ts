@@ -85,7 +85,7 @@ it('treats rejected and unsent requests as not applied', () => {
 it.each([
   ['new', 'new', 'done'],
   ['new', 'old', 'notDone'],
-  ['new', 'of a third', 'unknown'],
+  ['new', 'other', 'unknown'],
   [undefined, undefined, 'done'],
 ] as const)('falls back to field values: desired %s, actual %s', (desired, actual, state) => {
   const path = ['metadata', 'labels', 'a']

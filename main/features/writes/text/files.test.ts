@@ -65,7 +65,7 @@ test.skipIf(process.platform === 'win32')(
   'follows symlinks to files and reports unreadable entries',
   async () => {
     await writeFile(join(folder, 'target'), manifest)
-    for (const [name, target] of Object.entries({ a: 'target', b: 'nowhere', c: '/dev/zero' }))
+    for (const [name, target] of Object.entries({ a: 'target', b: 'missing', c: '/dev/zero' }))
       await symlink(target, join(folder, `${name}.yaml`))
     execFileSync('mkfifo', [join(folder, 'd.yaml')])
     expect(await readManifests([folder], {})).toMatchObject([

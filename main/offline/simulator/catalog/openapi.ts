@@ -21,15 +21,15 @@ export function getOpenApiDocument(catalog: Catalog, path: string): OpenApiDocum
 }
 
 /** Cached because building an index reads every CRD. */
-const indexCache = new WeakMap<Catalog, { readonly tag: string; readonly index: object }>()
+const indexCache = new WeakMap<Catalog, { readonly revision: string; readonly index: object }>()
 
 /** Returns the `/openapi/v3` index. Each URL includes a hash of its document. */
 export function getOpenApiIndex(catalog: Catalog): object {
-  const tag = catalog.crdRevision
+  const revision = catalog.crdRevision
   const cached = indexCache.get(catalog)
-  if (cached?.tag === tag) return cached.index
+  if (cached?.revision === revision) return cached.index
   const index = buildIndex(catalog)
-  indexCache.set(catalog, { tag, index })
+  indexCache.set(catalog, { revision, index })
   return index
 }
 

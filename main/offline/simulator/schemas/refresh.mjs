@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import { parse } from 'yaml'
 
-const folder = fileURLToPath(new URL('.//', import.meta.url))
+const folder = fileURLToPath(new URL('./', import.meta.url))
 
 /** The API groups and versions that the sample cluster serves. */
 const served = {
@@ -95,9 +95,9 @@ await rm(`${folder}openapi`, { recursive: true, force: true })
 await mkdir(`${folder}openapi`)
 const paths = Object.keys((await get('/openapi/v3')).paths)
 for (const path of paths) {
-  const [root, first, second] = path.split('/')
+  const [root, group, version] = path.split('/')
   const isServed =
-    root === 'api' ? first !== undefined : root === 'apis' && (served[first] ?? []).includes(second)
+    root === 'api' ? path !== 'api' : root === 'apis' && (served[group] ?? []).includes(version)
   if (!isServed) continue
   const document = await get(`/openapi/v3/${path}`)
   const stripped = withoutDescriptions(document)

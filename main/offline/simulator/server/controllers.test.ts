@@ -41,40 +41,40 @@ describe('garbage collection', () => {
   const configMapsPath = `${shop}/configmaps`
 
   it('deletes dependents after the owner with background propagation', async () => {
-    const owner = await create(configMapsPath, configMap('back-owner'))
-    await create(configMapsPath, configMap('back-child', ownedBy(owner)))
-    await cluster.send('DELETE', `${configMapsPath}/back-owner`)
-    expect(configMapGetter('back-owner')()).toBeNull()
-    await expect.poll(configMapGetter('back-child'), pollOptions).toBeNull()
+    const owner = await create(configMapsPath, configMap('background-owner'))
+    await create(configMapsPath, configMap('background-child', ownedBy(owner)))
+    await cluster.send('DELETE', `${configMapsPath}/background-owner`)
+    expect(configMapGetter('background-owner')()).toBeNull()
+    await expect.poll(configMapGetter('background-child'), pollOptions).toBeNull()
   })
 
   it('deletes dependents before the owner with foreground propagation', async () => {
-    const owner = await create(configMapsPath, configMap('front-owner'))
+    const owner = await create(configMapsPath, configMap('foreground-owner'))
     const child = { ...ownedBy(owner, { blockOwnerDeletion: true }), finalizers: ['example.com/wait'] }
-    await create(configMapsPath, configMap('front-child', child))
-    const response = await cluster.send('DELETE', `${configMapsPath}/front-owner`, {
+    await create(configMapsPath, configMap('foreground-child', child))
+    const response = await cluster.send('DELETE', `${configMapsPath}/foreground-owner`, {
       propagationPolicy: 'Foreground',
     })
     expect(response.body.metadata.finalizers).toEqual(['foregroundDeletion'])
     const deletionTimestamp = () =>
-      find(coreResource('configmaps'), 'front-child')?.metadata.deletionTimestamp
+      find(coreResource('configmaps'), 'foreground-child')?.metadata.deletionTimestamp
     await expect.poll(deletionTimestamp, pollOptions).toEqual(expect.any(String))
-    expect(configMapGetter('front-owner')()).not.toBeNull()
+    expect(configMapGetter('foreground-owner')()).not.toBeNull()
     await cluster.send(
       'PATCH',
-      `${configMapsPath}/front-child`,
+      `${configMapsPath}/foreground-child`,
       { metadata: { finalizers: null } },
       mergePatch,
     )
-    await expect.poll(configMapGetter('front-owner'), pollOptions).toBeNull()
+    await expect.poll(configMapGetter('foreground-owner'), pollOptions).toBeNull()
   })
 
   it('keeps orphaned dependents and removes their owner references', async () => {
-    const owner = await create(configMapsPath, configMap('left-owner'))
-    await create(configMapsPath, configMap('left-child', ownedBy(owner)))
-    await cluster.send('DELETE', `${configMapsPath}/left-owner`, { propagationPolicy: 'Orphan' })
-    await expect.poll(configMapGetter('left-owner'), pollOptions).toBeNull()
-    expect(configMapGetter('left-child')()?.metadata.ownerReferences).toBeUndefined()
+    const owner = await create(configMapsPath, configMap('orphan-owner'))
+    await create(configMapsPath, configMap('orphan-child', ownedBy(owner)))
+    await cluster.send('DELETE', `${configMapsPath}/orphan-owner`, { propagationPolicy: 'Orphan' })
+    await expect.poll(configMapGetter('orphan-owner'), pollOptions).toBeNull()
+    expect(configMapGetter('orphan-child')()?.metadata.ownerReferences).toBeUndefined()
   })
 })
 
@@ -86,16 +86,16 @@ describe('namespace controller', () => {
       .collection({ group: 'admissionregistration.k8s.io', resource: 'validatingwebhookconfigurations' })
       .list())
       await cluster.send('DELETE', `${webhooksPath}/${metadata.name}`)
-    await create('/api/v1/namespaces', { metadata: { name: 'brief' } })
+    await create('/api/v1/namespaces', { metadata: { name: 'temporary' } })
     await expect
-      .poll(() => find(coreResource('serviceaccounts'), 'default', 'brief'), pollOptions)
+      .poll(() => find(coreResource('serviceaccounts'), 'default', 'temporary'), pollOptions)
       .not.toBeNull()
-    const configMapsPath = '/api/v1/namespaces/brief/configmaps'
+    const configMapsPath = '/api/v1/namespaces/temporary/configmaps'
     await create(configMapsPath, configMap('stuck', { finalizers: ['example.com/wait'] }))
-    const response = await cluster.send('DELETE', '/api/v1/namespaces/brief')
+    const response = await cluster.send('DELETE', '/api/v1/namespaces/temporary')
     expect(response.body.status).toMatchObject({ phase: 'Terminating' })
     const conditions = () =>
-      listOf(at(find(coreResource('namespaces'), 'brief', ''), 'status', 'conditions'))
+      listOf(at(find(coreResource('namespaces'), 'temporary', ''), 'status', 'conditions'))
         .filter(condition => at(condition, 'status') === 'True')
         .map(condition => text(at(condition, 'message')))
     await expect
@@ -106,7 +106,7 @@ describe('namespace controller', () => {
       ])
     expect((await cluster.send('POST', configMapsPath, configMap('late'))).status).toBe(403)
     await cluster.send('PATCH', `${configMapsPath}/stuck`, { metadata: { finalizers: null } }, mergePatch)
-    await expect.poll(() => find(coreResource('namespaces'), 'brief', ''), pollOptions).toBeNull()
+    await expect.poll(() => find(coreResource('namespaces'), 'temporary', ''), pollOptions).toBeNull()
   })
 })
 
@@ -257,25 +257,25 @@ describe('workload controllers', () => {
     })
     const jobs = '/apis/batch/v1/namespaces/platform/jobs'
     const batch = { group: 'batch', resource: 'jobs' }
-    const first = await create(jobs, job('runs', {}))
-    expect(at(first, 'spec', 'selector', 'matchLabels')).toEqual({
-      'batch.kubernetes.io/controller-uid': first.metadata.uid,
+    const activeJob = await create(jobs, job('active', {}))
+    expect(at(activeJob, 'spec', 'selector', 'matchLabels')).toEqual({
+      'batch.kubernetes.io/controller-uid': activeJob.metadata.uid,
     })
-    await create(jobs, job('waits', { suspend: true }))
+    await create(jobs, job('suspended', { suspend: true }))
     const status = (name: string) => () => find(batch, name, 'platform')?.status
     await expect
-      .poll(status('runs'), pollOptions)
+      .poll(status('active'), pollOptions)
       .toMatchObject({ succeeded: 1, completionTime: expect.any(String) })
-    expect(status('waits')()).toMatchObject({ conditions: [{ type: 'Suspended', status: 'True' }] })
-    await cluster.send('PATCH', `${jobs}/waits`, { spec: { suspend: false } }, mergePatch)
-    await expect.poll(status('waits'), pollOptions).toMatchObject({ succeeded: 1 })
+    expect(status('suspended')()).toMatchObject({ conditions: [{ type: 'Suspended', status: 'True' }] })
+    await cluster.send('PATCH', `${jobs}/suspended`, { spec: { suspend: false } }, mergePatch)
+    await expect.poll(status('suspended'), pollOptions).toMatchObject({ succeeded: 1 })
     // Deleting a Job orphans its Pods by default.
-    await cluster.send('DELETE', `${jobs}/runs`)
-    await expect.poll(() => find(batch, 'runs', 'platform'), pollOptions).toBeNull()
+    await cluster.send('DELETE', `${jobs}/active`)
+    await expect.poll(() => find(batch, 'active', 'platform'), pollOptions).toBeNull()
     const orphanedPods = cluster.store
       .collection(coreResource('pods'))
       .list('platform')
-      .filter(({ metadata }) => metadata.labels?.['job-name'] === 'runs')
+      .filter(({ metadata }) => metadata.labels?.['job-name'] === 'active')
     expect(orphanedPods.length).toBe(1)
   }, 90_000)
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { apps, setUpWritableCluster, shop } from '#test/support/simulator/writes.ts'
 
 const cluster = setUpWritableCluster()
-const labels = { app: 'many', team: 'many' }
+const labels = { app: 'load-test', team: 'load-test' }
 const hugeReplicaCount = 2_000_000_000
 
 it('accepts huge grace periods and token lifetimes', async () => {
@@ -29,13 +29,13 @@ it.each(['replicasets', 'statefulsets'])(
     const created = await cluster.send('POST', `${apps}/shop/${resource}`, {
       apiVersion: 'apps/v1',
       kind: resource === 'replicasets' ? 'ReplicaSet' : 'StatefulSet',
-      metadata: { name: resource, labels: { team: 'many' } },
+      metadata: { name: resource, labels: { team: 'load-test' } },
       spec: {
         replicas: hugeReplicaCount,
-        ...(resource === 'statefulsets' ? { serviceName: 'many', podManagementPolicy: 'Parallel' } : {}),
-        selector: { matchLabels: { ...labels, of: resource } },
+        ...(resource === 'statefulsets' ? { serviceName: 'load-test', podManagementPolicy: 'Parallel' } : {}),
+        selector: { matchLabels: { ...labels, workload: resource } },
         template: {
-          metadata: { labels: { ...labels, of: resource } },
+          metadata: { labels: { ...labels, workload: resource } },
           spec: { containers: [{ name: 'a', image: 'a' }] },
         },
       },
@@ -45,7 +45,7 @@ it.each(['replicasets', 'statefulsets'])(
       cluster.store
         .collection({ group: '', resource: 'pods' })
         .list('shop')
-        .filter(({ metadata }) => metadata.labels?.of === resource).length
+        .filter(({ metadata }) => metadata.labels?.workload === resource).length
     await expect.poll(count, { timeout: 80_000 }).toBe(500)
   },
   30_000,

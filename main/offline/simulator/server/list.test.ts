@@ -127,7 +127,7 @@ describe('selectors', () => {
     ['fieldSelector=status.phase!=Running', ['y']],
     ['fieldSelector=spec.nodeName=n1,status.phase=Running', ['x']],
     ['fieldSelector=spec.nodeName=', ['y', 'z']],
-  ])('%s', async (query, expected) => {
+  ])('filter Pods by %s', async (query, expected) => {
     fixture.store.put(pods, pod('x', 's', { spec: { nodeName: 'n1' } }, { app: 'one' }))
     fixture.store.put(pods, pod('y', 's', { status: { phase: 'Pending' } }, { app: 'two' }))
     fixture.store.put(pods, pod('z', 's'))

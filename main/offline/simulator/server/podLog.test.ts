@@ -44,7 +44,7 @@ beforeAll(async () => {
       else response.destroy()
     })
   })
-  await new Promise<void>(resolve => server.listen(join(folder, 's'), resolve))
+  await new Promise<void>(resolve => server.listen(join(folder, 'sock'), resolve))
 })
 afterAll(async () => {
   server.close()
@@ -57,7 +57,7 @@ it.each([
     400,
     'a container name must be specified for pod web, choose one of: [app proxy] or one of the init containers: [prepare]',
   ],
-  ['container=none', 400, 'container none is not valid for pod web'],
+  ['container=missing', 400, 'container missing is not valid for pod web'],
   [
     'container=proxy',
     400,
@@ -75,14 +75,14 @@ it.each([
     422,
     'PodLogOptions.core "web" is invalid: <nil>: Forbidden: at most one of `sinceTime` or `sinceSeconds` may be specified',
   ],
-])('%s: %i %s', async (query, code, message) => {
-  const { status, text } = await sendRequest(join(folder, 's'), `/?${query}`)
+])('rejects the query "%s" with %i: %s', async (query, code, message) => {
+  const { status, text } = await sendRequest(join(folder, 'sock'), `/?${query}`)
   expect([status, (JSON.parse(text) as { message: string }).message]).toEqual([code, message])
 })
 
 it('passes the log options through and truncates sinceTime to seconds', async () => {
   const query = 'container=app&tailLines=7&timestamps=true&follow=1&sinceTime=2026-01-02T03:04:05.999Z'
-  expect((await sendRequest(join(folder, 's'), `/?${query}`)).text).toBe('one\ntwo\n')
+  expect((await sendRequest(join(folder, 'sock'), `/?${query}`)).text).toBe('one\ntwo\n')
   expect(lastRequest).toMatchObject({
     container: 'app',
     tailLines: 7,
@@ -91,10 +91,10 @@ it('passes the log options through and truncates sinceTime to seconds', async ()
     isPrevious: false,
     since: Date.parse('2026-01-02T03:04:05Z'),
   })
-  await sendRequest(join(folder, 's'), '/?container=app&sinceSeconds=60')
+  await sendRequest(join(folder, 'sock'), '/?container=app&sinceSeconds=60')
   expect(lastRequest).toMatchObject({ since: now - 60_000, tailLines: null })
 })
 
 it('stops after limitBytes', async () => {
-  expect((await sendRequest(join(folder, 's'), '/?container=app&limitBytes=6')).text).toBe('one\ntw')
+  expect((await sendRequest(join(folder, 'sock'), '/?container=app&limitBytes=6')).text).toBe('one\ntw')
 })

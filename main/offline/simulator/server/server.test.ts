@@ -6,15 +6,15 @@ const fixture = setUpTestServer()
 
 describe('invalid requests', () => {
   it.each([
-    ['GET', '/api/v1/nothings', 404, 'NotFound'],
-    ['GET', '/api/v1/namespaces/a/pods/none', 404, 'NotFound'],
+    ['GET', '/api/v1/unknowns', 404, 'NotFound'],
+    ['GET', '/api/v1/namespaces/a/pods/missing', 404, 'NotFound'],
     ['GET', '/api/v1/namespaces/a/pods/one/log', 404, 'NotFound'],
     ['GET', '/api/v1/namespaces/a/pods/one/exec', 400, 'NothingRuns'],
     ['GET', '/api/v1/namespaces/a/pods/one/portforward', 400, 'NothingRuns'],
     ['GET', '/api/v1/pods/one', 404, 'NotFound'],
     ['GET', '/api/v1/namespaces/a/nodes', 404, 'NotFound'],
     ['GET', '/api/v1/namespaces/a/bindings', 405, 'MethodNotAllowed'],
-    ['GET', '/api/v1/pods?fieldSelector=spec.nothing%3Dx', 400, 'BadRequest'],
+    ['GET', '/api/v1/pods?fieldSelector=spec.unknown%3Dx', 400, 'BadRequest'],
     ['GET', '/api/v1/pods?labelSelector=%3D', 400, 'BadRequest'],
     ['GET', '/api/v1/pods?continue=%00', 400, 'BadRequest'],
     ['GET', '/api/v1/pods?resourceVersion=1000', 504, 'Timeout'],
@@ -23,10 +23,10 @@ describe('invalid requests', () => {
     ['PATCH', '/api/v1/namespaces/a/pods/one', 405, 'MethodNotAllowed'],
     ['DELETE', '/api/v1/namespaces/a/pods/one', 405, 'MethodNotAllowed'],
     ['POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', 400, 'BadRequest'],
-  ])('%s %s: %d %s', async (method, path, code, reason) => {
+  ])('rejects %s %s with %d %s', async (method, path, code, reason) => {
     const response = await sendRequest(fixture.socket, path, {
       method,
-      ...(method === 'POST' ? { body: 'no json' } : {}),
+      ...(method === 'POST' ? { body: 'not JSON' } : {}),
     })
     const status = JSON.parse(response.text) as {
       readonly kind: string
@@ -40,11 +40,11 @@ describe('invalid requests', () => {
 
   it.each([
     '/',
-    '/nothing',
-    '/apis/no.group/v1/pods',
+    '/unknown',
+    '/apis/unknown.group/v1/pods',
     '/api/v2/pods',
     '/%E0%A4%A/x',
-    '/openapi/v3/apis/no.group/v1',
+    '/openapi/v3/apis/unknown.group/v1',
   ])('returns a plain-text 404 for %s', async path => {
     expect(await sendRequest(fixture.socket, path)).toMatchObject({
       status: 404,

@@ -18,7 +18,7 @@ describe('watches', () => {
       annotations: { 'k8s.io/initial-events-end': 'true' },
     })
     fixture.store.put(pods, pod('one', 'a', { status: { phase: 'Failed' } }))
-    fixture.store.put(pods, pod('elsewhere', 'b'))
+    fixture.store.put(pods, pod('unwatched', 'b'))
     fixture.store.remove(pods, 'a', 'two')
     const changes = (await watch.waitForLines(5)).slice(3, 5)
     expect(

@@ -55,7 +55,7 @@ describe('create and update', () => {
 
   it('stores nothing on a dry run', async () => {
     const before = cluster.store.version
-    await cluster.send('POST', `${shop}/configmaps?dryRun=All`, configMap('tried'))
+    await cluster.send('POST', `${shop}/configmaps?dryRun=All`, configMap('dry-run'))
     expect(cluster.store.version).toBe(before)
   })
 
@@ -91,14 +91,14 @@ describe('delete', () => {
   const withFinalizer = (name: string) => configMap(name, { finalizers: ['example.com/wait'] })
 
   it('waits until the last finalizer is removed', async () => {
-    await cluster.send('POST', `${shop}/configmaps`, withFinalizer('held'))
-    const path = `${shop}/configmaps/held`
+    await cluster.send('POST', `${shop}/configmaps`, withFinalizer('terminating'))
+    const path = `${shop}/configmaps/terminating`
     const deleted = await cluster.send('DELETE', path)
     expect([deleted.status, deleted.body.metadata]).toMatchObject([
       200,
       { deletionTimestamp: expect.any(String), deletionGracePeriodSeconds: 0 },
     ])
-    const added = await cluster.send('PATCH', path, { metadata: { labels: { still: 'there' } } }, mergePatch)
+    const added = await cluster.send('PATCH', path, { metadata: { labels: { app: 'web' } } }, mergePatch)
     expect(added.status).toBe(200)
     await cluster.send('PATCH', path, { metadata: { finalizers: null } }, mergePatch)
     expect((await cluster.send('GET', path)).status).toBe(404)
@@ -114,14 +114,14 @@ describe('delete', () => {
   })
 
   it('deletes the objects that match a label selector', async () => {
-    for (const name of ['many-1', 'many-2', 'many-3'])
-      await cluster.send('POST', `${shop}/configmaps`, configMap(name, { labels: { many: name.slice(-1) } }))
-    const list = await cluster.send('DELETE', `${shop}/configmaps?labelSelector=many+in+(1,2)`)
+    for (const name of ['config-1', 'config-2', 'config-3'])
+      await cluster.send('POST', `${shop}/configmaps`, configMap(name, { labels: { index: name.slice(-1) } }))
+    const list = await cluster.send('DELETE', `${shop}/configmaps?labelSelector=index+in+(1,2)`)
     expect((list.body.items as readonly unknown[]).length).toBe(2)
-    const remaining = ['many-1', 'many-2', 'many-3'].filter(
+    const remaining = ['config-1', 'config-2', 'config-3'].filter(
       name => cluster.store.get(configMaps, 'shop', name) !== null,
     )
-    expect(remaining).toEqual(['many-3'])
+    expect(remaining).toEqual(['config-3'])
   })
 
   it('rejects propagationPolicy combined with orphanDependents', async () => {
@@ -162,25 +162,25 @@ describe('subresources', () => {
     const pdb = {
       apiVersion: 'policy/v1',
       kind: 'PodDisruptionBudget',
-      metadata: { name: 'never' },
-      spec: { maxUnavailable: 0, selector: { matchLabels: { 'only-for': 'this-test' } } },
+      metadata: { name: 'strict' },
+      spec: { maxUnavailable: 0, selector: { matchLabels: { pdb: 'strict' } } },
     }
     expect((await cluster.send('POST', pdbsPath, pdb)).status).toBe(201)
     await cluster.send(
       'PATCH',
       `${shop}/pods/${name}`,
-      { metadata: { labels: { 'only-for': 'this-test' } } },
+      { metadata: { labels: { pdb: 'strict' } } },
       mergePatch,
     )
     const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace: 'shop' } }
     const getPdbStatus = () =>
-      cluster.store.get({ group: 'policy', resource: 'poddisruptionbudgets' }, 'shop', 'never')?.status
+      cluster.store.get({ group: 'policy', resource: 'poddisruptionbudgets' }, 'shop', 'strict')?.status
     await expect.poll(getPdbStatus).toMatchObject({ disruptionsAllowed: 0, currentHealthy: 1 })
     // Delete the sample's PDBs, because eviction fails if more than one matches the Pod.
     const samplePdbs = cluster.store
       .collection({ group: 'policy', resource: 'poddisruptionbudgets' })
       .list('shop')
-      .filter(({ metadata }) => metadata.name !== 'never')
+      .filter(({ metadata }) => metadata.name !== 'strict')
     for (const { metadata } of samplePdbs) await cluster.send('DELETE', `${pdbsPath}/${metadata.name}`)
     const rejected = await cluster.send('POST', `${shop}/pods/${name}/eviction`, eviction)
     expect([rejected.status, rejected.body.message, rejected.body.details]).toEqual([
@@ -190,12 +190,12 @@ describe('subresources', () => {
         causes: [
           {
             reason: 'DisruptionBudget',
-            message: 'The disruption budget never needs 3 healthy pods and has 1 currently',
+            message: 'The disruption budget strict needs 3 healthy pods and has 1 currently',
           },
         ],
       },
     ])
-    await cluster.send('DELETE', `${pdbsPath}/never`)
+    await cluster.send('DELETE', `${pdbsPath}/strict`)
     expect((await cluster.send('POST', `${shop}/pods/${name}/eviction`, eviction)).status).toBe(201)
     const getPod = () => cluster.store.get({ group: '', resource: 'pods' }, 'shop', name)
     await expect.poll(getPod).toBeNull()
@@ -206,7 +206,7 @@ describe('server-side apply', () => {
   const apply = 'application/apply-patch+yaml'
   const path = `${shop}/configmaps/applied`
   const yaml = (data: string) =>
-    `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: applied\n# said in YAML\ndata:\n  ${data}\n`
+    `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: applied\n# a YAML comment\ndata:\n  ${data}\n`
 
   it('creates a missing object and preserves unspecified fields', async () => {
     const created = await cluster.send('PATCH', `${path}?fieldManager=one`, yaml('a: "1"'), apply)
@@ -247,7 +247,7 @@ describe('pods', () => {
       kind: 'Pod',
       metadata: { name: 'bound' },
       spec: {
-        schedulerName: 'nobody',
+        schedulerName: 'other-scheduler',
         containers: [{ name: 'main', image: 'registry.lanternfish.example/shop/web:2.14.1' }],
       },
     }

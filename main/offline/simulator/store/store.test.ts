@@ -24,7 +24,7 @@ describe('a collection', () => {
     expect(names(store.collection(pods).list())).toEqual(['a-b/x', 'a/y', 'b/a', 'b/z'])
     expect(names(store.collection(pods).list('b'))).toEqual(['b/a', 'b/z'])
     expect(names(store.collection(pods).list('a'))).toEqual(['a/y'])
-    expect(names(store.collection(pods).list('none'))).toEqual([])
+    expect(names(store.collection(pods).list('missing'))).toEqual([])
   })
 
   it('assigns a new version to each change without mutating earlier objects', () => {
@@ -44,7 +44,7 @@ describe('a collection', () => {
     store.put(pods, pod('changed', 'a', { new: 'yes' }))
     store.remove(pods, 'a', 'removed')
     store.put(pods, pod('added'))
-    store.put(pods, pod('removed', 'a', { again: 'yes' }))
+    store.put(pods, pod('removed', 'a', { recreated: 'yes' }))
     store.put(pods, pod('zz', 'z'))
     store.remove(pods, 'z', 'zz')
     const earlier = store.collection(pods).listAt(version)

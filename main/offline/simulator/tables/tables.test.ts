@@ -43,8 +43,8 @@ describe('printer column JSONPath', () => {
         { name: 'a', value: 1 },
         { name: 'b', value: 2 },
       ],
-      'odd.key': 'odd',
-      nothing: null,
+      'dotted.key': 'dotted',
+      nullField: null,
     },
     status: {
       conditions: [
@@ -59,16 +59,16 @@ describe('printer column JSONPath', () => {
     ['.spec.list[*].value', ['1']],
     ['.spec.list[?(@.value==2)].name', ['b']],
     ['.metadata.annotations.crossplane\\.io/external-name', ['external']],
-    ["{.spec['odd.key']}", ['odd']],
-    ['.spec.odd\\.key', ['odd']],
+    ["{.spec['dotted.key']}", ['dotted']],
+    ['.spec.dotted\\.key', ['dotted']],
     ['.status.conditions[?(@.type=="Ready")].status', ['True']],
     [`.status.conditions[?(@.type!='Ready')].status`, ['False']],
-    ['.spec.nothing', []],
+    ['.spec.nullField', []],
     ['.spec.absent.deeper', []],
     ['.spec.list[5].name', []],
     ['.spec..name', ['a']],
     ['.constructor', []],
-  ])('%s', (path, expected) => {
+  ])('evaluates %s', (path, expected) => {
     const column = { name: 'Value', type: 'string', format: '', description: '', priority: 0 }
     const { print } = buildCustomTable({ additionalPrinterColumns: [{ ...column, jsonPath: path }] }, column)
     expect(print(object, 0)).toEqual([expected[0] ?? null])

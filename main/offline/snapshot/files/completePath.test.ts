@@ -6,16 +6,16 @@ import { completePath } from './completePath.ts'
 const folder = setUpTempFolder()
 
 it.each([
-  ['/du', ['/dump.yaml', '/dumps/']],
-  ['/dumps/', ['/dumps/a.tar', '/dumps/b.zip']],
-  ['/dumps', ['/dumps/']],
+  ['/ba', ['/backup.yaml', '/backups/']],
+  ['/backups/', ['/backups/a.tar', '/backups/b.zip']],
+  ['/backups', ['/backups/']],
   ['/.h', ['/.hidden']],
-  ['/', ['/dump.yaml', '/dumps/', '/x']],
-  ['/nothing/x', []],
+  ['/', ['/backup.yaml', '/backups/', '/x']],
+  ['/missing/x', []],
 ])('completes %s', async (input, expected) => {
-  for (const name of ['dump.yaml', 'dumps/a.tar', 'dumps/b.zip', 'x', '.hidden']) await folder.write(name, '')
+  for (const name of ['backup.yaml', 'backups/a.tar', 'backups/b.zip', 'x', '.hidden']) await folder.write(name, '')
   const [prefix, suffixes] = [path.normalize(input), expected.map(path.normalize)]
-  expect(await completePath(folder.path + prefix, '/home/nobody')).toEqual(
+  expect(await completePath(folder.path + prefix, '/home/user')).toEqual(
     suffixes.map(suffix => folder.path + suffix),
   )
   expect(await completePath(`~${prefix}`, folder.path)).toEqual(suffixes.map(suffix => `~${suffix}`))

@@ -44,26 +44,26 @@ async function openSnapshot(registry: SnapshotRegistry, paths: readonly string[]
 it('registers paths as uniquely named contexts without reading them', async () => {
   const saved = new Observable<readonly SavedSnapshot[]>([])
   const registry = createRegistry(saved)
-  const first = await folder.write('x/dump.yaml', 'not: read')
-  const second = await folder.write('y/dump.yaml', 'not: read')
-  const item = await registry.add([first], { persist: true })
-  const secondId = await registry.add(['~/y/dump.yaml'], { persist: true })
+  const first = await folder.write('x/cluster.yaml', 'not: read')
+  const second = await folder.write('y/cluster.yaml', 'not: read')
+  const firstId = await registry.add([first], { persist: true })
+  const secondId = await registry.add(['~/y/cluster.yaml'], { persist: true })
   const combinedId = await registry.add([second, first], { persist: false })
   expect(await registry.add([first, second], { persist: false })).toBe(combinedId)
-  expect(new Set([item, secondId, combinedId]).size).toBe(3)
+  expect(new Set([firstId, secondId, combinedId]).size).toBe(3)
   expect(registry.list.get().map(({ name, status }) => [name, status])).toEqual([
-    ['dump.yaml in x', { phase: 'closed' }],
-    ['dump.yaml in y', { phase: 'closed' }],
-    ['dump.yaml and 1 more', { phase: 'closed' }],
+    ['cluster.yaml in x', { phase: 'closed' }],
+    ['cluster.yaml in y', { phase: 'closed' }],
+    ['cluster.yaml and 1 more', { phase: 'closed' }],
   ])
   expect(registry.entries.get()).toMatchObject([{ origin: 'snapshot', server: '', source: first }, {}, {}])
   expect(saved.get()).toEqual([
-    { id: item, paths: [first] },
+    { id: firstId, paths: [first] },
     { id: secondId, paths: [second] },
   ])
-  registry.remove(item)
+  registry.remove(firstId)
   expect(saved.get()).toEqual([{ id: secondId, paths: [second] }])
-  expect(registry.list.get().map(({ name }) => name)).toEqual(['dump.yaml', 'dump.yaml and 1 more'])
+  expect(registry.list.get().map(({ name }) => name)).toEqual(['cluster.yaml', 'cluster.yaml and 1 more'])
   expect(
     createRegistry(saved)
       .list.get()
@@ -72,7 +72,7 @@ it('registers paths as uniquely named contexts without reading them', async () =
 })
 
 it('rejects a path that does not exist', async () => {
-  const missing = path.join(folder.path, 'nothing')
+  const missing = path.join(folder.path, 'missing')
   await expect(createRegistry().add([missing], { persist: true })).rejects.toMatchObject({
     body: { kind: 'invalid', message: `${missing} does not exist. Check the path.` },
   })
@@ -87,7 +87,7 @@ it('serves an open snapshot as a read-only API server', async () => {
   const { id, socket, ready } = await openSnapshot(registry, [
     await folder.write(
       'd.yaml',
-      `${stringify(configMap('one', { data: { a: '1' } }))}---\nbad: [\n---\n${stringify({ apiVersion: 'farm.example/v1', kind: 'Ox', metadata: { name: 'berta', namespace: 'b' } })}`,
+      `${stringify(configMap('one', { data: { a: '1' } }))}---\nbad: [\n---\n${stringify({ apiVersion: 'shop.example/v1', kind: 'Box', metadata: { name: 'small', namespace: 'b' } })}`,
     ),
   ])
   await ready
@@ -100,7 +100,7 @@ it('serves an open snapshot as a read-only API server', async () => {
         files: 1,
         objects: 2,
         kinds: 2,
-        resources: ['/configmaps', 'farm.example/oxes'],
+        resources: ['/configmaps', 'shop.example/boxes'],
         newest: 0,
       },
       problemCount: 1,
@@ -112,10 +112,10 @@ it('serves an open snapshot as a read-only API server', async () => {
     data: { a: '1' },
     metadata: { resourceVersion: '7' },
   })
-  const table = await getJson<{ rows: { cells: unknown[] }[] }>(socket, '/apis/farm.example/v1/oxes', {
+  const table = await getJson<{ rows: { cells: unknown[] }[] }>(socket, '/apis/shop.example/v1/boxes', {
     accept: tableMediaType,
   })
-  expect(table.rows.map(({ cells }) => cells[0])).toEqual(['berta'])
+  expect(table.rows.map(({ cells }) => cells[0])).toEqual(['small'])
   const paged = await getJson<{ metadata: { continue: string } }>(socket, '/api/v1/namespaces?limit=1')
   expect(paged.metadata.continue).not.toBe('')
   // Missing kinds and health checks return 404.

@@ -8,7 +8,7 @@ const corpus = path.join(
   'corpus',
 )
 if (!existsSync(corpus))
-  console.log(`skipped: the corpus is not at ${corpus}; GATEHOUSE_SHARED names another folder`)
+  console.log(`skipped: the corpus is not at ${corpus}; set GATEHOUSE_SHARED to its parent folder`)
 
 const folder = setUpTempFolder()
 

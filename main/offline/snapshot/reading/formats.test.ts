@@ -38,7 +38,7 @@ const utf16 = (text: string, isBigEndian: boolean): Buffer => {
   return isBigEndian ? bytes.swap16() : bytes
 }
 
-const contents: readonly (readonly [what: string, content: string | Uint8Array])[] = [
+const contents: readonly (readonly [label: string, content: string | Uint8Array])[] = [
   ['a List as JSON', JSON.stringify(list, null, 4)],
   ['a List as JSON in one line', JSON.stringify(list)],
   ['a List as YAML', stringify(list)],
@@ -53,11 +53,11 @@ const contents: readonly (readonly [what: string, content: string | Uint8Array])
     `---\n${JSON.stringify(firstObject)}\n---\n${JSON.stringify(secondObject)}`,
   ],
   ['a JSON array', JSON.stringify([firstObject, secondObject])],
-  ['YAML documents', `# made by hand\n---\n${stringify(firstObject)}---\n${stringify(secondObject)}---\n`],
+  ['YAML documents', `# comment\n---\n${stringify(firstObject)}---\n${stringify(secondObject)}---\n`],
   ['YAML documents with end markers', `${stringify(firstObject)}...\n---\n${stringify(secondObject)}...\n`],
   [
     'YAML in flow style',
-    `---\n{\n  apiVersion: "v1", # of old\n  kind: "List",\n  items: [${JSON.stringify(firstObject)}, ${JSON.stringify(secondObject)},],\n}\n`,
+    `---\n{\n  apiVersion: "v1", # comment\n  kind: "List",\n  items: [${JSON.stringify(firstObject)}, ${JSON.stringify(secondObject)},],\n}\n`,
   ],
   [
     'flow style without a separator',
@@ -76,16 +76,16 @@ it.each(contents)('reads %s from plain, compressed and archived files', async (_
   const zipped = await folder.write('d.zip', createZip({ 'x/a.yaml': content }))
   for (const file of [
     await folder.write('a.yaml', content),
-    await folder.write('no-ending', content),
+    await folder.write('no-extension', content),
     await folder.write('b.yaml.gz', gzipSync(content)),
     await folder.write('c.tar', await createTar({ 'x/a.yaml': content })),
     await folder.write('c.tgz', await createTgz({ './x/a.json': content })),
     zipped,
   ]) {
     const { objectKeys, problems, objects } = await folder.read([file])
-    expect({ problems, all: objectKeys, objects }, file).toEqual({
+    expect({ problems, objectKeys, objects }, file).toEqual({
       problems: [],
-      all: [...expectedKeys, '/namespaces /a'],
+      objectKeys: [...expectedKeys, '/namespaces /a'],
       objects: 2,
     })
   }
@@ -93,9 +93,9 @@ it.each(contents)('reads %s from plain, compressed and archived files', async (_
 
 it('reads folders and nested archives recursively, without duplicates', async () => {
   await folder.write('in/one.yaml', configMapYaml('one'))
-  await folder.write('in/deep/er/two.json', JSON.stringify(secondObject))
-  await folder.write('in/notes.txt', 'nothing\n')
-  await folder.write('in/looks-like', configMapYaml('three'))
+  await folder.write('in/deep/nested/two.json', JSON.stringify(secondObject))
+  await folder.write('in/notes.txt', 'plain text\n')
+  await folder.write('in/manifest', configMapYaml('three'))
   await folder.write('in/.git/four.yaml', configMapYaml('four'))
   await folder.write(
     'in/a.tar.gz',
@@ -107,8 +107,8 @@ it('reads folders and nested archives recursively, without duplicates', async ()
   )
   if (!isWindows) {
     await symlink('..', path.join(folder.path, 'in/deep/loop'))
-    await symlink('/nowhere', path.join(folder.path, 'in/dead'))
-    await symlink('one.yaml', path.join(folder.path, 'in/again.yaml'))
+    await symlink('/missing', path.join(folder.path, 'in/dead'))
+    await symlink('one.yaml', path.join(folder.path, 'in/alias.yaml'))
   }
   const { objectKeys, problems, notes, files } = await folder.read([path.join(folder.path, 'in')])
   expect(problems).toEqual([])
@@ -122,27 +122,27 @@ it('reads folders and nested archives recursively, without duplicates', async ()
 
 it.skipIf(isWindows)('follows symlinks only inside the opened folder', async () => {
   await folder.write('in/one.yaml', configMapYaml('one'))
-  await folder.write('in-beside/three.yaml', configMapYaml('three'))
+  await folder.write('in-adjacent/three.yaml', configMapYaml('three'))
   await folder.write('secret/two.yaml', configMapYaml('two'))
   for (const [name, target] of [
     ['system', path.dirname(process.execPath)],
     ['home', '../secret'],
-    ['beside', '../in-beside'],
+    ['adjacent', '../in-adjacent'],
     ['file.yaml', '../secret/two.yaml'],
     ['chain', 'home'],
     ['up', '../..'],
-    ['here', '.'],
+    ['self', '.'],
   ] as const)
     await symlink(target, path.join(folder.path, 'in', name))
-  const skippedLinks = ['beside', 'chain', 'file.yaml', 'home', 'system', 'up']
+  const skippedLinks = ['adjacent', 'chain', 'file.yaml', 'home', 'system', 'up']
   const singleRoot = await folder.read([path.join(folder.path, 'in')])
   expect(singleRoot.objectKeys).toEqual([expectedKeys[0], '/namespaces /a'])
   expect(singleRoot.problems).toEqual(
     skippedLinks.map(name => `in/${name} Skipped a symlink that points outside the opened folder.`),
   )
   // Symlinks into another opened path are allowed, and an opened path can itself be a symlink.
-  await symlink('secret', path.join(folder.path, 'meant'))
-  const bothRoots = await folder.read([path.join(folder.path, 'in'), path.join(folder.path, 'meant')])
+  await symlink('secret', path.join(folder.path, 'linked-root'))
+  const bothRoots = await folder.read([path.join(folder.path, 'in'), path.join(folder.path, 'linked-root')])
   expect(bothRoots.objectKeys).toEqual([...expectedKeys, '/namespaces /a'])
 })
 

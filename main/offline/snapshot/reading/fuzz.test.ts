@@ -16,10 +16,10 @@ const files: readonly (readonly [name: string, createContent: () => Promise<Buff
   ['list.yaml', () => Buffer.from(yaml)],
   ['stream.yaml', () => Buffer.from(stream)],
   ['list.json.gz', () => gzipSync(json)],
-  ['dump.tar', () => createTar({ 'a.json': json, 'b.yaml': yaml })],
-  ['dump.tar.gz', async () => gzipSync(await createTar({ 'a.json': json, 'b.yaml': yaml }))],
-  ['dump.zip', () => createZip({ 'a.json': json, 'b.yaml': yaml })],
-  ['wide.json', () => Buffer.from(`\uFEFF${json}`, 'utf16le')],
+  ['snapshot.tar', () => createTar({ 'a.json': json, 'b.yaml': yaml })],
+  ['snapshot.tar.gz', async () => gzipSync(await createTar({ 'a.json': json, 'b.yaml': yaml }))],
+  ['snapshot.zip', () => createZip({ 'a.json': json, 'b.yaml': yaml })],
+  ['utf16.json', () => Buffer.from(`\uFEFF${json}`, 'utf16le')],
 ]
 
 it.each(files)(

@@ -87,17 +87,17 @@ it.each([
   ['namespace', 253, (namespace: string) => createObject('v1', 'ConfigMap', 'x', {}, namespace)],
   ['group', 253, (group: string) => createObject(`${group}/v1`, 'Thing', 'x')],
   ['version', 63, (version: string) => createObject(`a.example/${version}`, 'Thing', 'x')],
-] as const)('reports a %s longer than %i characters', async (field, maxLength, object) => {
+] as const)('reports a %s longer than %i characters', async (field, maxLength, buildObject) => {
   const read = async (length: number) =>
-    folder.read([await folder.write('a.json', JSON.stringify(object('v'.repeat(length))))])
+    folder.read([await folder.write('a.json', JSON.stringify(buildObject('v'.repeat(length))))])
   expect((await read(maxLength)).problems).toEqual([])
   expect((await read(maxLength + 1)).problems).toEqual([expect.stringContaining(`The ${field} of this`)])
 })
 
 it('normalizes metadata fields of the wrong type', async () => {
-  const malformed = createObject('v1', 'Pod', 'odd', {
+  const malformed = createObject('v1', 'Pod', 'malformed', {
     metadata: {
-      name: 'odd',
+      name: 'malformed',
       labels: [1],
       annotations: { a: 1, b: null, c: { d: 1 } },
       ownerReferences: 'x',
@@ -111,8 +111,8 @@ it('normalizes metadata fields of the wrong type', async () => {
   })
   const { object, problems } = await folder.read([await folder.write('a.json', JSON.stringify(malformed))])
   expect(problems).toEqual([])
-  expect(object('odd').metadata).toEqual({
-    name: 'odd',
+  expect(object('malformed').metadata).toEqual({
+    name: 'malformed',
     namespace: 'default',
     annotations: { a: '1', b: '', c: '{"d":1}' },
     resourceVersion: '1',
@@ -121,21 +121,21 @@ it('normalizes metadata fields of the wrong type', async () => {
 })
 
 it('uses the plural and scope from a CRD that appears after its objects', async () => {
-  const ox = createObject('farm.example/v1', 'Ox', 'berta')
+  const ox = createObject('farm.example/v1', 'Ox', 'ox-1')
   const { objectKeys, kinds } = await folder.read([await folder.write('a.yaml', documents(ox, createCrd()))])
-  expect(objectKeys).toContain('farm.example/oxen default/berta')
+  expect(objectKeys).toContain('farm.example/oxen default/ox-1')
   expect(kinds.inferred).toEqual([])
   const cluster = await folder.read([
     await folder.write(
       'b.yaml',
-      documents(createObject('farm.example/v1', 'Ox', 'berta', {}, 'a'), createCrd({ scope: 'Cluster' })),
+      documents(createObject('farm.example/v1', 'Ox', 'ox-1', {}, 'a'), createCrd({ scope: 'Cluster' })),
     ),
   ])
-  expect(cluster.objectKeys).toContain('farm.example/oxen /berta')
+  expect(cluster.objectKeys).toContain('farm.example/oxen /ox-1')
 })
 
 it('keeps the newest copy of an object that appears in two CRD versions', async () => {
-  const old = { ...createObject('farm.example/v1beta1', 'Ox', 'berta', {}, 'a'), age: 1 }
+  const old = { ...createObject('farm.example/v1beta1', 'Ox', 'ox-1', {}, 'a'), age: 1 }
   const newer = {
     ...old,
     apiVersion: 'farm.example/v1',
@@ -146,7 +146,7 @@ it('keeps the newest copy of an object that appears in two CRD versions', async 
     await folder.write('a.yaml', documents(newer, old, createCrd())),
   ])
   expect(objectKeys.filter(text => text.includes('oxen a/'))).toHaveLength(1)
-  expect(object('berta')).toMatchObject({ age: 2 })
+  expect(object('ox-1')).toMatchObject({ age: 2 })
 })
 
 it('supports v1beta1 CRDs', async () => {
@@ -162,9 +162,9 @@ it('supports v1beta1 CRDs', async () => {
     },
   }
   const { objectKeys, store } = await folder.read([
-    await folder.write('a.yaml', documents(old, createObject('farm.example/v1', 'Ox', 'berta'))),
+    await folder.write('a.yaml', documents(old, createObject('farm.example/v1', 'Ox', 'ox-1'))),
   ])
-  expect(objectKeys).toContain('farm.example/oxen default/berta')
+  expect(objectKeys).toContain('farm.example/oxen default/ox-1')
   const converted = store.get(
     { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' },
     '',
@@ -281,8 +281,8 @@ it('reads objects, plurals and container logs from must-gather output', async ()
   )
   await folder.write(`${root}/namespaces/shop/pods/web/c/c/logs/current.log`, '2026 kind: x\n')
   await folder.write(
-    `${root}/namespaces/shop/farm.example/oxen/berta.yaml`,
-    stringify(createObject('farm.example/v1', 'Ox', 'berta', {}, 'shop')),
+    `${root}/namespaces/shop/farm.example/oxen/ox-1.yaml`,
+    stringify(createObject('farm.example/v1', 'Ox', 'ox-1', {}, 'shop')),
   )
   await folder.write(
     `${root}/cluster-scoped-resources/core/nodes/n1.yaml`,
@@ -312,7 +312,7 @@ it('reads objects, plurals and container logs from must-gather output', async ()
     '/nodes /n2',
     '/pods shop/web',
     'config.openshift.io/v1/proxies /cluster',
-    'farm.example/v1/oxen shop/berta',
+    'farm.example/v1/oxen shop/ox-1',
   ])
   expect(notes).toEqual([
     '1 container log can be viewed from its Pod.',
@@ -337,7 +337,7 @@ it('reads kubectl cluster-info dump output as a folder or a single stream', asyn
     items: [{ metadata: { name: 'n1' }, status: { nodeInfo: { kubeletVersion: 'v1.30.2' } } }],
   }
   const log =
-    '==== START logs for container c of pod shop/web ====\n{"level":"info"}\nkind: of\n---\n==== END logs for container c of pod shop/web ====\n'
+    '==== START logs for container c of pod shop/web ====\n{"level":"info"}\nkind: log\n---\n==== END logs for container c of pod shop/web ====\n'
   await folder.write('tree/nodes.json', JSON.stringify(nodes, null, 4))
   await folder.write('tree/shop/pods.json', JSON.stringify(pods, null, 4))
   await folder.write('tree/shop/web/logs.txt', 'kind: log\napiVersion: none\n')
@@ -347,8 +347,8 @@ it('reads kubectl cluster-info dump output as a folder or a single stream', asyn
   ]
   for (const input of [`${folder.path}/tree`, ...streams]) {
     const { objectKeys, problems, notes, kubeletVersion } = await folder.read([input])
-    expect({ all: objectKeys, problems, kubeletVersion }, input).toEqual({
-      all: ['/nodes /n1', '/pods shop/web', '/namespaces /shop'],
+    expect({ objectKeys, problems, kubeletVersion }, input).toEqual({
+      objectKeys: ['/nodes /n1', '/pods shop/web', '/namespaces /shop'],
       problems: [],
       kubeletVersion: 'v1.30.2',
     })
@@ -376,9 +376,9 @@ it('includes a kind that has objects or an empty typed list', async () => {
   const { includedKinds, kindCount, objectKeys } = await folder.read([
     await folder.write('secrets.json', JSON.stringify(list('SecretList'), null, 4)),
     await folder.write('services.yaml', stringify(list('ServiceList'))),
-    await folder.write('none.yaml', stringify(list('List'))),
+    await folder.write('untyped.yaml', stringify(list('List'))),
     await folder.write('pod.yaml', stringify(createObject('v1', 'Pod', 'a', {}, 'shop'))),
-    await folder.write('old.yaml', stringify(createObject('farm.example/v1', 'Ox', 'berta', {}, 'shop'))),
+    await folder.write('old.yaml', stringify(createObject('farm.example/v1', 'Ox', 'ox-1', {}, 'shop'))),
   ])
   expect([...includedKinds].sort()).toEqual(['/pods', '/secrets', '/services', 'farm.example/oxes'])
   expect([kindCount, objectKeys.length]).toEqual([2, 3])

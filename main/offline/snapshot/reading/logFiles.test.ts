@@ -22,7 +22,7 @@ it.each([
   ['/x/audit_logs/kube-apiserver/audit.log', null],
   ['/x/namespaces/shop/pods/web/../app/logs/current.log', null],
   ['logs.txt', null],
-])('%s', (label, expected) => expect(parseLogPath(label)).toEqual(expected))
+])('parses the log path %s', (label, expected) => expect(parseLogPath(label)).toEqual(expected))
 
 const request = (container: string, overrides = {}) => ({
   pod: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web', namespace: 'shop' } },
@@ -81,7 +81,7 @@ it('supports tailLines, since and stripping timestamps', async () => {
   expect(await readLog(files, 'app', { tailLines: 1, timestamps: false })).toBe('line 19999\n')
   const since = await readLog(files, 'app', { since: Date.parse('2026-01-02T03:33:00Z'), timestamps: false })
   expect(since.split('\n')[0]).toBe('line 19800')
-  await expect(readLog(files, 'none')).rejects.toThrow(
-    'The snapshot has no log for container none in Pod web.',
+  await expect(readLog(files, 'missing')).rejects.toThrow(
+    'The snapshot has no log for container missing in Pod web.',
   )
 })

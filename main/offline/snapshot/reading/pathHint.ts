@@ -19,6 +19,6 @@ export function parsePathHint(label: string): PathHint | null {
   if (rest.length !== 2 && rest.length !== 3) return null
   const [group = '', second = ''] = rest
   const plural = rest.length === 2 ? second.replace(/\.(?:ya?ml|json)$/, '') : second
-  const isValid = dnsName.test(group) && dnsName.test(plural) && (group === 'core' || group !== 'pods')
+  const isValid = dnsName.test(group) && dnsName.test(plural) && group !== 'pods'
   return isValid ? { group: group === 'core' ? '' : group, plural } : null
 }

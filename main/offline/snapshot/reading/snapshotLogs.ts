@@ -101,7 +101,7 @@ async function* readChunks(reader: Reader, { begin, end }: Range): AsyncGenerato
 /** Returns the offset of the last `lineCount` lines. */
 async function findTailStart(reader: Reader, { begin, end }: Range, lines: number): Promise<number> {
   // A trailing newline does not start another line.
-  let remaining = lines + (lines === 0 ? 0 : 1)
+  let remaining = lines + 1
   if (lines === 0) return end
   for (let offset = end; offset > begin; ) {
     const from = Math.max(begin, offset - chunkBytes)

@@ -4,14 +4,14 @@ import { JsonSplitter } from './splitJson.ts'
 import type { SplitSink } from './splitSink.ts'
 import { YamlSplitter } from './splitYaml.ts'
 
-type SplitEvent = readonly [what: string, text: string, line: number]
+type SplitEvent = readonly [type: string, text: string, line: number]
 
 function split(format: 'json' | 'yaml', text: string, chunkSize: number, limit = 1000): SplitEvent[] {
   const events: SplitEvent[] = []
   const sink: SplitSink = {
     onValue: (bytes, line) => events.push(['value', bytes.toString(), line]),
     onItem: (bytes, line) => events.push(['item', bytes.toString(), line]),
-    onListEnd: (bytes, line) => events.push(['head', bytes.toString(), line]),
+    onListEnd: (bytes, line) => events.push(['listEnd', bytes.toString(), line]),
     onProblem: (line, message) => events.push(['problem', message.split(/[;:.]/)[0] ?? '', line]),
     onLog: () => events.push(['log', '', 0]),
   }
@@ -48,7 +48,7 @@ const cases: readonly (readonly [
     [
       ['item', '{"x":"\\"]"}', 3],
       ['item', '{"y":[1]}', 4],
-      ['head', '{"kind":"List",\n"items":[],"z":1}', 1],
+      ['listEnd', '{"kind":"List",\n"items":[],"z":1}', 1],
     ],
   ],
   [
@@ -70,7 +70,7 @@ const cases: readonly (readonly [
     [
       ['item', '{"a":1}', 1],
       ['item', '{"b":2}', 1],
-      ['head', '{}', 1],
+      ['listEnd', '{}', 1],
     ],
   ],
   [
@@ -80,14 +80,14 @@ const cases: readonly (readonly [
     [
       ['item', '{"a":1}', 1],
       ['problem', truncatedMessage, 2],
-      ['head', '{}', 1],
+      ['listEnd', '{}', 1],
     ],
   ],
   ['a truncated value', 'json', '\n{"a":"', [['problem', truncatedMessage, 2]]],
   [
     'values with invalid text between them',
     'json',
-    '{"a":1}\nrubbish\nmore\n{"b":1}\n',
+    '{"a":1}\ngarbage\nmore\n{"b":1}\n',
     [
       ['value', '{"a":1}', 1],
       ['problem', 'Invalid JSON', 2],
@@ -139,7 +139,7 @@ const cases: readonly (readonly [
     [
       ['item', '- a: 1\n  b:\n  - 2\n\n', 3],
       ['item', '- c: |\n    - x\n', 7],
-      ['head', 'apiVersion: v1\nitems:\nkind: List\n', 1],
+      ['listEnd', 'apiVersion: v1\nitems:\nkind: List\n', 1],
     ],
   ],
   [
@@ -149,7 +149,7 @@ const cases: readonly (readonly [
     [
       ['item', '  - a: 1\n', 4],
       ['item', '  - b: 1\n', 5],
-      ['head', 'kind: List\nitems: # all\n', 1],
+      ['listEnd', 'kind: List\nitems: # all\n', 1],
     ],
   ],
   ['an empty list', 'yaml', 'kind: List\nitems: []\n', [['value', 'kind: List\nitems: []\n', 1]]],
@@ -169,7 +169,7 @@ it.each(cases)('splits %s (%s) at any chunk size', (label, format, text, events)
   for (const chunkSize of [1, 2, 3, 7, 1000]) {
     const actual = split(format, text, chunkSize)
     if (label.startsWith('logs') && format === 'yaml') actual.sort()
-    expect(actual, `in pieces of ${chunkSize}`).toEqual(
+    expect(actual, `chunk size ${chunkSize}`).toEqual(
       label.startsWith('logs') && format === 'yaml' ? [...events].sort() : events,
     )
   }
@@ -192,7 +192,7 @@ it.each([
   }
 })
 
-it('reports an endless line', () => {
+it('reports a 500 MB line once, without buffering it', () => {
   const sink: SplitSink = {
     onValue: vi.fn(),
     onItem: vi.fn(),

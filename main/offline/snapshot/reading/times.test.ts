@@ -24,5 +24,5 @@ it.each([
 })
 
 it('returns 0 if there is no valid timestamp', () => {
-  expect(findLatestTimestamp({ status: 'odd', spec: 3, lastTimestamp: 'soon' }, 'zzz', now)).toBe(0)
+  expect(findLatestTimestamp({ status: 'invalid', spec: 3, lastTimestamp: 'not a date' }, 'zzz', now)).toBe(0)
 })

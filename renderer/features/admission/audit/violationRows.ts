@@ -76,7 +76,7 @@ const healthByTone = { bad: 'degraded', warning: 'progressing', unknown: 'unknow
 const rowDefaults = { uid: '', created: 0, deleting: false, changed: 0 }
 
 function toViolationRow(context: ContextId, violation: Violation): Row {
-  const { effect, object, objects, message: text, time, change, count = 1 } = violation
+  const { effect, object, objects, message, time, change, count = 1 } = violation
   const cells: readonly Cell[] = [
     objects === undefined
       ? `${effectDisplay[effect].label}${count > 1 ? ` ×${count}` : ''}`
@@ -85,7 +85,7 @@ function toViolationRow(context: ContextId, violation: Violation): Row {
     object.kind,
     getSourceLabel(violation),
     time || null,
-    text.slice(0, 300),
+    message.slice(0, 300),
     change === undefined ? '' : changeLabels[change],
     object.namespace,
   ]

@@ -15,11 +15,9 @@ export function ClusterBanners({ clusters, failures }: ClusterInventories) {
       {clusters.map(cluster => {
         const { context } = cluster
         const name = visibleText(getContextName(context))
-        const [error, warning, since] = [
-          failures.get(context),
-          describeMissingKinds(cluster),
-          getStaleSince(cluster),
-        ]
+        const error = failures.get(context)
+        const warning = describeMissingKinds(cluster)
+        const since = getStaleSince(cluster)
         return [
           error !== undefined && (
             <Banner key={`${context} error`} tone="bad">
@@ -32,7 +30,7 @@ export function ClusterBanners({ clusters, failures }: ClusterInventories) {
             </Banner>
           ),
           warning !== null && (
-            <Banner key={`${context} lack`} tone="unknown">
+            <Banner key={`${context} missing`} tone="unknown">
               {`${name}: ${warning}`}
             </Banner>
           ),

@@ -28,7 +28,7 @@ const binding = (policyName: string, actions: readonly string[]) =>
   }) as unknown as KubeObject
 
 const known = (items: readonly KubeObject[]): ObjectListState => ({ state: 'known', items, staleSince: null })
-const unreadable: ObjectListState = { state: 'unreadable', error: { kind: 'denied', message: 'no' } }
+const unreadable: ObjectListState = { state: 'unreadable', error: { kind: 'denied', message: 'forbidden' } }
 
 function createCluster(
   context: string,
@@ -118,14 +118,14 @@ describe('compareClusters', () => {
 
 it('filters rows by name and by whether they differ', () => {
   const rows = compareClusters([
-    createCluster('a', [policy({ name: 'even' }), policy({ name: 'uneven' })]),
-    createCluster('b', [policy({ name: 'even' })]),
+    createCluster('a', [policy({ name: 'shared' }), policy({ name: 'unique' })]),
+    createCluster('b', [policy({ name: 'shared' })]),
   ])
   const names = (text: string, onlyDifferences: boolean) =>
     filterComparisonRows(rows, { text, onlyDifferences }).map(({ name }) => name)
-  expect(names('', false)).toEqual(['even', 'uneven'])
-  expect(names('', true)).toEqual(['uneven'])
-  expect(names('UN', false)).toEqual(['uneven'])
+  expect(names('', false)).toEqual(['shared', 'unique'])
+  expect(names('', true)).toEqual(['unique'])
+  expect(names('UN', false)).toEqual(['unique'])
 })
 
 it('handles policies named after Object.prototype properties', () => {

@@ -4,7 +4,7 @@ import type { Policy } from '#shared/admission/model/policies.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { PolicyInventory, WebhookInventory } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef, SourceNote } from '#shared/kube/index.ts'
-import { actionsOf as catalogActions } from '#shared/policy/catalog/catalog.ts'
+import { actionsOf } from '#shared/policy/catalog/catalog.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 
 /** The admission configuration of one context. Each inventory is null until it has loaded. */
@@ -112,7 +112,7 @@ export function compareClusters(clusters: readonly ComparedCluster[]): readonly 
     for (const policy of catalog?.policies ?? []) {
       const { ref, digests } = policy
       if (ref === null || digests === undefined) continue
-      const action = digests.constraints === '' ? 'unknown' : catalogActions(policy).join(', ')
+      const action = digests.constraints === '' ? 'unknown' : actionsOf(policy).join(', ')
       addEntry(context, identifyEnginePolicy(policy), {
         ref,
         related: getRelatedRefs(policy),

@@ -20,7 +20,7 @@ const member = (states: readonly Partial<SourceNote>[]): ComparedCluster => {
     webhooks: { sources: sources.slice(2) },
   } as unknown as ComparedCluster
 }
-const denied = { state: 'unreadable', error: { kind: 'denied', message: 'no' } } as const
+const denied = { state: 'unreadable', error: { kind: 'denied', message: 'forbidden' } } as const
 
 describe('cluster source status', () => {
   it('is loading until every policy and webhook kind has loaded', () => {

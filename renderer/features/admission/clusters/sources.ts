@@ -36,10 +36,10 @@ export function describeMissingKinds(cluster: ComparedCluster): string | null {
 
 /** Returns the time (epoch ms) when the context's data became stale, or null if it is current. */
 export function getStaleSince(cluster: ComparedCluster): number | null {
-  const since = getRowSources(cluster).flatMap(({ state, since = null }) =>
+  const times = getRowSources(cluster).flatMap(({ state, since = null }) =>
     state === 'stale' && since !== null ? [since] : [],
   )
-  return since.length === 0 ? null : Math.min(...since)
+  return times.length === 0 ? null : Math.min(...times)
 }
 
 /** Counts the contexts that cannot be compared, by connection state. */

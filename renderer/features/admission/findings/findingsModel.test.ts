@@ -63,9 +63,9 @@ describe('findings', () => {
     [{}, ['a', 'b', 'c']],
     [{ severity: 'high' as const }, ['a', 'c']],
     [{ text: 'IMAGES  found' }, ['b', 'c']],
-    [{ text: 'images nothing' }, []],
+    [{ text: 'images unmatched' }, []],
     [{ engine: 'kyverno' }, ['a']],
-    [{ engine: 'gone' }, []],
+    [{ engine: 'unknown-engine' }, []],
   ])('filters by %j to %j', (filter, expected) => expect(keys(filter)).toEqual(expected))
 
   it('groups by title and severity but counts each finding', () => {
@@ -84,9 +84,9 @@ describe('findings', () => {
   })
 
   it('lists the additional checks and reports unavailable metrics', () => {
-    const denied = { state: 'unreadable', error: { kind: 'denied', message: 'You may not.' } } as const
+    const denied = { state: 'unreadable', error: { kind: 'denied', message: 'Forbidden.' } } as const
     const text = formatExtraChecks({ ...view, metrics: denied, readSecrets: true })
-    expect(text).toMatch(/last hour and serving certificates\. Metrics unavailable: You may not\.$/)
+    expect(text).toMatch(/last hour and serving certificates\. Metrics unavailable: Forbidden\.$/)
   })
 })
 

@@ -29,7 +29,9 @@ it('collapses unchanged lines that are far from a change', () => {
   const before = Array.from({ length: 20 }, (_, index) => `line ${index}`)
   const after = before.with(10, 'other')
   const parts = foldText(computeTextDiff(before.join('\n'), after.join('\n')))
-  expect(parts.map(part => (part.type === 'fold' ? part.count : -part.lines.length))).toEqual([7, -8, 6])
+  expect(
+    parts.map(part => (part.type === 'fold' ? `${part.count} folded` : `${part.lines.length} shown`)),
+  ).toEqual(['7 folded', '8 shown', '6 folded'])
 })
 
 it('formats a diff with patch prefixes', () => {

@@ -32,20 +32,20 @@ export function Playground(props: PlaygroundProps) {
   const candidate = resolveRequest(query, { discovery, defaultNamespace })
   // Treat an unknown kind as missing, so that expressions that need no object are still evaluated.
   const resolved: ResolvedRequest =
-    candidate.type === 'question' && candidate.kindError !== undefined
+    candidate.type === 'complete' && candidate.kindError !== undefined
       ? { type: 'missing', field: 'kind' }
       : candidate
   const stored = useStoredPolicy(context, input)
   const text = input.text === '' ? (stored.text ?? '') : input.text
   const isEmpty = text.trim() === ''
   const request =
-    resolved.type === 'question'
+    resolved.type === 'complete'
       ? resolved.request
       : resolved.field === 'discovery'
         ? null
         : createEmptyRequest(query, defaultNamespace)
   const evaluation = useEvaluation(context, isEmpty ? null : { type: input.type, text }, request)
-  const kind = resolved.type === 'question' ? resolved.kind : findResourceInfo(discovery, query.resource)
+  const kind = resolved.type === 'complete' ? resolved.kind : findResourceInfo(discovery, query.resource)
   const schema = useSchema(context, kind)
   const paramSchema = useParamSchema(context, discovery, input.type === 'policy' ? text : '')
   const minor = minorOf(useSession(context)?.serverVersion)
@@ -79,7 +79,7 @@ export function Playground(props: PlaygroundProps) {
         context={context}
         discovery={discovery}
         query={query}
-        request={resolved.type === 'question' ? resolved.request : null}
+        request={resolved.type === 'complete' ? resolved.request : null}
         kind={kind}
         onChange={onQueryChange}
         hasWebhooks={false}
@@ -162,7 +162,7 @@ function createEmptyRequest(query: AdmissionQuery, defaultNamespace: string) {
 }
 
 function describeMissingInput(resolved: ResolvedRequest, query: AdmissionQuery): string {
-  if (resolved.type === 'question')
+  if (resolved.type === 'complete')
     return query.isTextAway ? 'This link does not include the object’s YAML. Paste the YAML again.' : ''
   return missingInputHints[resolved.field]
 }

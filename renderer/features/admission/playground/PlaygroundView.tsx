@@ -16,8 +16,7 @@ export function PlaygroundView({ context, scratch, question }: PlaygroundViewPro
   // One click can make two changes before the URL updates, so accumulate them in a ref.
   const latest = useLatest({ input: scratch, query: effectiveQuery })
   const updateUrl = (replace: boolean) => {
-    const { input: nextInput, query: nextQuery } = latest.current
-    navigate(addressOf.playground(context, nextInput, nextQuery), { replace })
+    navigate(addressOf.playground(context, latest.current.input, latest.current.query), { replace })
   }
   return (
     <Playground

@@ -4,7 +4,7 @@ import { nearestName } from '#shared/text/index.ts'
 
 /** Strips the "expression '…' resulted in error" prefix from a message. */
 export function stripErrorPrefix(message: string): string {
-  return /^expression '.*' resulted in error: (?<fault>.+)$/s.exec(message)?.groups?.fault ?? message
+  return /^expression '.*' resulted in error: (.+)$/s.exec(message)?.[1] ?? message
 }
 
 /** Formats an evaluation error, adding a field suggestion or the operand types if available. */
@@ -34,7 +34,7 @@ function describeOperandTypes(
 ): string | null {
   const failing = parts
     .filter(({ text }) => text === message)
-    .toSorted((part, other) => part.end - part.start - (other.end - other.start))[0]
+    .toSorted((a, b) => a.end - a.start - (b.end - b.start))[0]
   if (failing === undefined) return null
   const inner = parts.filter(
     part => part !== failing && part.start >= failing.start && part.end <= failing.end,
@@ -43,7 +43,7 @@ function describeOperandTypes(
     .filter(
       part => !inner.some(other => other !== part && other.start <= part.start && other.end >= part.end),
     )
-    .toSorted((part, other) => part.start - other.start)
+    .toSorted((a, b) => a.start - b.start)
   if (left === undefined || right === undefined) return null
   const operator = source.slice(left.end, right.start).replace(/[()\s]/g, '')
   const types = [inferType(left.text), inferType(right.text)]

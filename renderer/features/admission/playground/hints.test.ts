@@ -67,7 +67,7 @@ describe('value hints', () => {
 
 describe('issue marks', () => {
   const marksAt = (offset: number) =>
-    getIssueMarks({ ...expression, issues: [{ message: 'no', line: 1, column: 1, offset }] }, location)
+    getIssueMarks({ ...expression, issues: [{ message: 'invalid', line: 1, column: 1, offset }] }, location)
 
   it("marks from the issue's offset to the end of the token", () => {
     for (const token of ['.replicas', '&&', '!=', '<']) {

@@ -15,8 +15,8 @@ interface BindingGraphProps extends ContextProps {
   readonly onSelect: (node: string | null) => void
 }
 
-/** In pixels. A graph with more rows is panned. */
-const rowHeight = 78
+const rowHeightPx = 78
+/** A graph with more rows is panned. */
 const maxRows = 4
 
 export function BindingGraph({
@@ -37,7 +37,7 @@ export function BindingGraph({
     if (ref) navigate(addressOf.object(context, ref))
   }
   return (
-    <div className={styles.graph} style={{ height: rows * rowHeight + 42 }}>
+    <div className={styles.graph} style={{ height: rows * rowHeightPx + 42 }}>
       <GraphView
         {...selection}
         isCompact

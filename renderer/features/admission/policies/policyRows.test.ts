@@ -10,6 +10,8 @@ const rule = (operation: string, resource: string) => ({
     resourceRules: [{ operations: [operation], apiGroups: ['*'], apiVersions: ['*'], resources: [resource] }],
   },
 })
+const namespacesColumn = 5
+const violationsColumn = 6
 const namespaces = known(namespace('ci'), namespace('shop', { tier: 'prod' }))
 const prod = { matchResources: { namespaceSelector: { matchLabels: { tier: 'prod' } } } }
 const catalog = buildPolicyCatalog(namespaces, [
@@ -17,12 +19,12 @@ const catalog = buildPolicyCatalog(namespaces, [
     policies: {
       validating: known(
         policy('all', rule('CREATE', '*')),
-        policy('keep', rule('DELETE', 'configmaps')),
+        policy('no-delete', rule('DELETE', 'configmaps')),
         policy('unbound'),
       ),
       mutating: known(),
     },
-    bindings: { validating: known(binding('a', 'all', prod), binding('b', 'keep')), mutating: known() },
+    bindings: { validating: known(binding('a', 'all', prod), binding('b', 'no-delete')), mutating: known() },
     namespaces,
     served,
     parameters: () => known(),
@@ -41,17 +43,17 @@ const counts = (count: number, rest: object = {}) => [
 ]
 
 it('lists problems first and counts namespaces', () => {
-  expect(buildPolicyRows(catalog, null, false).map(({ name, cells }) => [name, cells[5]])).toEqual([
+  expect(buildPolicyRows(catalog, null, false).map(({ name, cells }) => [name, cells[namespacesColumn]])).toEqual([
     ['unbound', '–'],
     ['all', '1 of 2'],
-    ['keep', 'All'],
+    ['no-delete', 'All'],
   ])
   expect(buildPolicyRows(catalog, null, true).map(({ status }) => status.tone)).not.toContain('good')
 })
 
 it.each([
   [{ text: 'not BOUND' }, ['unbound']],
-  [{ namespace: 'ci' }, ['keep']],
+  [{ namespace: 'ci' }, ['no-delete']],
   [{ resource: 'pods' }, ['unbound', 'all']],
   [{ engine: 'Pod Security' }, []],
 ])('filters by %o', (filter, names) => {
@@ -67,15 +69,15 @@ it.each([
   ['a finished audit', createResults({}), '0'],
   ['violations', createResults({}, {}, counts(3)), '3'],
   ['an undecided result', createResults({}, {}, counts(0, { isPartial: true })), 'Unknown'],
-  ['a gap', createResults({ gaps: [{}] }, {}, counts(3)), '3+'],
+  ['a load error', createResults({ gaps: [{}] }, {}, counts(3)), '3+'],
   ['counts that lag behind the audit', createResults({ run: 'b' }), 'Not audited'],
   ['reported violations only', createResults({ state: 'cancelled' }, {}, counts(3, { reported: 2 })), '2'],
   ['a canceled audit', createResults({ state: 'cancelled' }), 'Not audited'],
   ['a draft', createResults({}, { draft: '' }), 'Not audited'],
-  ['another policy', createResults({}, { policies: ['keep'] }), 'Not audited'],
+  ['another policy', createResults({}, { policies: ['no-delete'] }), 'Not audited'],
   ['an audit older than the policy', createResults({ durationMs: 200 }), 'Not audited'],
 ])('never counts unchecked objects as passed: %s', (_, audit, text) => {
-  expect(buildPolicyRows(catalog, audit, false).map(({ cells }) => cells[6])).toEqual([
+  expect(buildPolicyRows(catalog, audit, false).map(({ cells }) => cells[violationsColumn])).toEqual([
     'Not audited',
     text,
     'Not audited',

@@ -5,7 +5,7 @@ import type { RequestProps } from './useRequest.ts'
 /** Sends the request as a dry run. Hidden without an object, for connections, and for patches. */
 export function DryRunButton(props: RequestProps) {
   const { resolved, state, dryRun } = props.request
-  if (resolved.type !== 'question') return null
+  if (resolved.type !== 'complete') return null
   const { request } = resolved
   if (request.object.type === 'unknown' || request.operation === 'CONNECT' || request.isPatch) return null
   return (

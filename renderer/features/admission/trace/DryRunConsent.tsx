@@ -8,7 +8,7 @@ import type { RequestProps } from './useRequest.ts'
 export function DryRunConsent({ context, request: { resolved, state, dryRun } }: RequestProps) {
   const entry = useContextEntry(context)
   const userName = useSession(context)?.userName ?? ''
-  if (resolved.type !== 'question') return null
+  if (resolved.type !== 'complete') return null
   const kind = resolved.kind?.kind ?? resolved.request.resource.resource
   return (
     <ConfirmDialog

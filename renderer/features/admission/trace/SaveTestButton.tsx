@@ -7,7 +7,7 @@ import type { RequestProps } from './useRequest.ts'
 /** Saves the request for `gatehouse test`. Hidden for requests that a PolicyTest cannot express. */
 export function SaveTestButton({ context, request: { resolved, state } }: RequestProps): ReactNode {
   const [isSaving, setSaving] = useState(false)
-  if (resolved.type !== 'question') return null
+  if (resolved.type !== 'complete') return null
   const { request } = resolved
   if (request.object.type === 'unknown' || request.operation === 'CONNECT' || request.subresource !== '')
     return null

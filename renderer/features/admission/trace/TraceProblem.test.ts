@@ -4,7 +4,7 @@ import { resolveRequest } from './resolveRequest.ts'
 import { formatManifestError } from './TraceProblem.tsx'
 
 const resolved = resolveRequest(
-  { ...defaultAdmissionQuery, object: { type: 'text', text: 'apiVersion: x.io/v1\nkind: Nope\n' } },
+  { ...defaultAdmissionQuery, object: { type: 'text', text: 'apiVersion: x.io/v1\nkind: Widget\n' } },
   { discovery: { resources: [] } as never, defaultNamespace: 'shop' },
 )
 const invalid = (message: string, line = 2, column = 1) =>
@@ -17,6 +17,6 @@ it('reports a syntax error before an unknown kind', () => {
 })
 
 it('reports a kind that is not served', () => {
-  const view = { ...invalid('The object is x.io/v1 Nope, but the request is for v1 Pod.', 1), field: 'kind' }
-  expect(formatManifestError(resolved, view)).toBe('The API server does not serve Nope in x.io/v1.')
+  const view = { ...invalid('The object is x.io/v1 Widget, but the request is for v1 Pod.', 1), field: 'kind' }
+  expect(formatManifestError(resolved, view)).toBe('The API server does not serve Widget in x.io/v1.')
 })

@@ -28,7 +28,7 @@ export function formatManifestError(
 ): string {
   // If the manifest's kind is unknown, the request used Pod as a placeholder, so the original error would
   // name the wrong kind.
-  const kindError = resolved.type === 'question' ? resolved.kindError : undefined
+  const kindError = resolved.type === 'complete' ? resolved.kindError : undefined
   if (kindError !== undefined && (field === 'apiVersion' || field === 'kind')) return visibleText(kindError)
   if (line === undefined) return error.message
   return `${error.message} Line ${line}${column === undefined ? '' : `, column ${column}`}.`

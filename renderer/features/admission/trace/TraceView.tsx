@@ -34,7 +34,7 @@ export function TraceView({ context, question }: TraceViewProps) {
   // Edits replace the current history entry instead of adding one per keystroke.
   const onText = (next: string) =>
     updateQuery({ object: { type: 'text', text: next }, name: '' }, object.type === 'text')
-  const isResolved = resolved.type === 'question'
+  const isResolved = resolved.type === 'complete'
   return (
     <div className={viewStyles.view}>
       <RequestBar

@@ -7,7 +7,7 @@ const web = { apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name
 it.each([
   ['apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n  namespace: shop\nspec: {}\n', web],
   [
-    '# a comment\nkind: "Deployment" # of a web\napiVersion: \'apps/v1\'\nmetadata:\n    labels:\n        name: other\n    name: web\n    namespace: shop',
+    '# a comment\nkind: "Deployment" # inline comment\napiVersion: \'apps/v1\'\nmetadata:\n    labels:\n        name: other\n    name: web\n    namespace: shop',
     web,
   ],
   ['apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, namespace: shop}\n', web],

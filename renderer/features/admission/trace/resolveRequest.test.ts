@@ -27,26 +27,26 @@ const text = (yaml: string) => ({ type: 'text' as const, text: yaml })
 
 it.each<[string, Partial<AdmissionQuery>, object]>([
   ['defaults to the context namespace', { resource: pods }, { resource: pods, namespace: 'shop' }],
-  ['uses the specified namespace', { resource: pods, namespace: 'till' }, { namespace: 'till' }],
+  ['uses the specified namespace', { resource: pods, namespace: 'billing' }, { namespace: 'billing' }],
   [
     'omits the namespace for a cluster-scoped kind',
-    { resource: nodes, namespace: 'till' },
+    { resource: nodes, namespace: 'billing' },
     { namespace: '' },
   ],
   [
     'prefers the manifest over the selection',
     {
       resource: nodes,
-      namespace: 'till',
+      namespace: 'billing',
       name: 'x',
-      object: text('apiVersion: v1\nkind: Pod\nmetadata:\n  namespace: mine\n'),
+      object: text('apiVersion: v1\nkind: Pod\nmetadata:\n  namespace: staging\n'),
     },
-    { resource: pods, namespace: 'mine', name: '' },
+    { resource: pods, namespace: 'staging', name: '' },
   ],
   [
     'uses the selection if the manifest is incomplete',
-    { resource: pods, namespace: 'till', object: text('spec:\n') },
-    { resource: pods, namespace: 'till' },
+    { resource: pods, namespace: 'billing', object: text('spec:\n') },
+    { resource: pods, namespace: 'billing' },
   ],
   ['falls back to a served version', { resource: { ...pods, version: 'v9' } }, { resource: pods }],
   [
@@ -55,7 +55,7 @@ it.each<[string, Partial<AdmissionQuery>, object]>([
     { resource: { group: 'a.example', version: 'v1', resource: 'x' } },
   ],
 ])('%s', (_, overrides, expected) => {
-  expect(resolve(overrides)).toMatchObject({ type: 'question', request: expected })
+  expect(resolve(overrides)).toMatchObject({ type: 'complete', request: expected })
 })
 
 it.each<[Partial<AdmissionQuery>, string]>([
@@ -68,9 +68,9 @@ it.each<[Partial<AdmissionQuery>, string]>([
 
 it.each([
   ['kind: [', 'The object has no kind. Set apiVersion and kind in the YAML, or use the Kind menu.'],
-  ['apiVersion: x.io/v1\nkind: Nope\n', 'The API server does not serve Nope in x.io/v1.'],
+  ['apiVersion: x.io/v1\nkind: Widget\n', 'The API server does not serve Widget in x.io/v1.'],
 ])('reports the missing kind of %j', (yaml, kindError) => {
-  expect(resolve({ object: text(yaml) })).toMatchObject({ type: 'question', kind: null, kindError })
+  expect(resolve({ object: text(yaml) })).toMatchObject({ type: 'complete', kind: null, kindError })
 })
 
 it('waits for discovery', () => {

@@ -6,7 +6,7 @@ import { findServedKind, type ManifestIdentity, parseManifestIdentity } from './
 /** Either a complete request that can be traced, or the input field that is still missing. */
 export type ResolvedRequest =
   | {
-      readonly type: 'question'
+      readonly type: 'complete'
       readonly request: TraceQuery
       readonly kind: ResourceInfo | null
       /** The error to show if the manifest has no kind, or one that is not served. */
@@ -38,7 +38,7 @@ export function resolveRequest(
   const namespace =
     kind?.namespaced === false ? '' : identity?.namespace || query.namespace || defaultNamespace
   return {
-    type: 'question',
+    type: 'complete',
     kind,
     request: {
       operation: query.operation,

@@ -26,7 +26,7 @@ it.each<[TraceStep, string | undefined]>([
   [builtIn('ResourceQuota', 'compute'), 'o/core/v1/resourcequotas/shop/compute/summary'],
   [builtIn('PodSecurity', 'shop'), 'o/core/v1/namespaces/_/shop/summary'],
   [builtIn('NamespaceLifecycle', ''), undefined],
-])('links step %#', (traceStep, path) => {
+])('links a step to its policy, webhook or object, if it has one (case %#)', (traceStep, path) => {
   const url = getStepUrl(traceStep, { context: 'dev', discovery, namespace: 'shop' })
   expect(url && decodeURIComponent(url).replace('#/c/dev/', '')).toBe(path)
 })

@@ -23,7 +23,7 @@ export function useRequest(context: ContextId, query: AdmissionQuery): RequestSt
   const discovery = useDiscovery(context)
   const defaultNamespace = useContextEntry(context)?.namespace || 'default'
   const resolved = resolveRequest(query, { discovery, defaultNamespace })
-  const request = resolved.type === 'question' ? resolved.request : null
+  const request = resolved.type === 'complete' ? resolved.request : null
   const state = useTrace(context, request)
   const dryRun = useDryRun(context, request, state.traced)
   const isKindOnly = dryRun.result === null && state.traced?.request.object.type === 'unknown'

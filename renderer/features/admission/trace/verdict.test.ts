@@ -5,7 +5,7 @@ import { getStepTitle } from './steps.ts'
 import { formatDryRunResult, getKindVerdict, getVerdict, type Verdict } from './verdict.ts'
 
 const denial = step({ outcome: 'denied' })
-const possibleDenial = step({ name: 'maybe', outcome: 'denied', certainty: 'unknown' })
+const possibleDenial = step({ name: 'registries', outcome: 'denied', certainty: 'unknown' })
 const deniedPod = trace({ verdict: 'denied', steps: [denial] })
 const template = step({ phase: 'schema', kind: 'PodTemplate', name: 'a', outcome: 'unknown' })
 const print = ({ tone, headline, cause, dependencies }: Verdict) =>
@@ -39,7 +39,7 @@ it.each<[string, Partial<Trace>]>([
     { verdict: 'unknown', steps: [webhook('a', { isNotReached: true })] },
   ],
   [
-    'unknown | The Job may be denied | maybe | a',
+    'unknown | The Job may be denied | registries | a',
     {
       verdict: 'unknown',
       steps: [webhook('a'), possibleDenial, webhook('b', { phase: 'validatingWebhook' })],
@@ -50,7 +50,7 @@ it.each<[string, Partial<Trace>]>([
     { verdict: 'incomplete', gaps: [{ kind: 'denied', message: '' }] },
   ],
   [
-    'bad | The Job may be denied, and its Pods are denied | maybe',
+    'bad | The Job may be denied, and its Pods are denied | registries',
     { verdict: 'unknown', steps: [possibleDenial], pods: deniedPod },
   ],
   ['good | The Job and its Pods are allowed', { pods: trace() }],
@@ -61,14 +61,14 @@ it.each<[string, Partial<Trace>]>([
     { verdict: 'unknown', steps: [webhook('a')], pods: trace() },
   ],
   [
-    'unknown | The result for the Job is unknown, and its Pods may be denied | maybe | a',
+    'unknown | The result for the Job is unknown, and its Pods may be denied | registries | a',
     {
       verdict: 'unknown',
       steps: [webhook('a')],
       pods: trace({ verdict: 'unknown', steps: [template, possibleDenial] }),
     },
   ],
-])('%s', (expected, overrides) => {
+])('returns the verdict "%s"', (expected, overrides) => {
   expect(print(getVerdict(trace(overrides), 'Job'))).toBe(expected)
 })
 

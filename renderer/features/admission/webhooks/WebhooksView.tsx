@@ -171,7 +171,7 @@ function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: Webh
   const { webhooks, namespaces } = inventory
   // The status counts respect all other filters.
   const matching = filterWebhooks(webhooks, { ...filter, only: 'all' })
-  const failingCount = matching.filter(entry => severityOf(entry, statuses) === 'broken').length
+  const failingCount = matching.filter(entry => severityOf(entry, statuses) === 'failing').length
   const atRiskCount = matching.filter(entry => severityOf(entry, statuses) === 'atRisk').length
   const configurations = new Set(visible.map(({ webhook }) => `${webhook.phase} ${webhook.configuration}`))
     .size
@@ -186,8 +186,8 @@ function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: Webh
       {namespaces !== null && (
         <Select label="Namespace:" options={withAll(namespaces)} {...field('namespace')} />
       )}
-      {(failingCount > 0 || filter.only === 'broken') && (
-        <Button variant="quiet" isPressed={filter.only === 'broken'} onPress={() => toggle('broken')}>
+      {(failingCount > 0 || filter.only === 'failing') && (
+        <Button variant="quiet" isPressed={filter.only === 'failing'} onPress={() => toggle('failing')}>
           <Chip tone="bad">{failingCount} failing</Chip>
         </Button>
       )}

@@ -113,6 +113,6 @@ it('filters failing webhooks by their status', () => {
   const statuses = new Map(
     all.map(({ id, webhook }) => [id, { status: webhook.name === 'roles' ? 'working' : 'failing' } as never]),
   )
-  const filter = { ...noFilter, only: 'broken', text: 'clusterroles' } as const
+  const filter = { ...noFilter, only: 'failing', text: 'clusterroles' } as const
   expect(filterWebhooks(all, filter, statuses).map(entry => entry.webhook.name)).toEqual(['all'])
 })

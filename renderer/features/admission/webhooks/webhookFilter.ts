@@ -11,7 +11,7 @@ export interface WebhookFilter {
   readonly resource: string
   /** Empty matches any namespace. */
   readonly namespace: string
-  readonly only: 'all' | 'broken' | 'atRisk'
+  readonly only: 'all' | 'failing' | 'atRisk'
 }
 
 export const noFilter: WebhookFilter = { text: '', operation: '', resource: '', namespace: '', only: 'all' }
@@ -132,10 +132,10 @@ export function describeNoMatches(webhooks: readonly WebhookEntry[], filter: Web
   return `No webhook${qualifier} has “${text}” in its name, rules, address or problems.`
 }
 
-export function severityOf(entry: WebhookEntry, statuses: WebhookStatuses): 'broken' | 'atRisk' | 'fine' {
+export function severityOf(entry: WebhookEntry, statuses: WebhookStatuses): 'failing' | 'atRisk' | 'ok' {
   const status = statuses.get(entry.id)?.status
-  if (status === 'failing') return 'broken'
-  return status === 'slow' || entry.problems.some(({ id }) => id !== 'unchecked') ? 'atRisk' : 'fine'
+  if (status === 'failing') return 'failing'
+  return status === 'slow' || entry.problems.some(({ id }) => id !== 'unchecked') ? 'atRisk' : 'ok'
 }
 
 /**

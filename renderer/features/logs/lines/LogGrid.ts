@@ -148,7 +148,7 @@ export class LogGrid {
   }
 
   stopFollowing(): void {
-    this.#transition('left')
+    this.#transition('leftEnd')
   }
 
   focus(): void {
@@ -164,7 +164,7 @@ export class LogGrid {
   }
 
   togglePause(): true {
-    return this.#transition('pause')
+    return this.#transition('togglePause')
   }
 
   /** Scrolls existing lines out of view, so that only new lines are visible. */

@@ -9,22 +9,22 @@ export type FollowMode = 'following' | 'reading' | 'paused'
 
 export type FollowEvent =
   /** The user scrolled up, moved the cursor, selected a line or jumped to a match. */
-  | 'left'
+  | 'leftEnd'
   /** The user scrolled down to the end. */
   | 'reachedEnd'
   /** The user jumped to the end. */
   | 'toEnd'
-  | 'pause'
+  | 'togglePause'
 
 export function getNextMode(mode: FollowMode, event: FollowEvent): FollowMode {
   switch (event) {
-    case 'left':
+    case 'leftEnd':
       return mode === 'following' ? 'reading' : mode
     case 'reachedEnd':
       return mode === 'paused' ? 'paused' : 'following'
     case 'toEnd':
       return 'following'
-    case 'pause':
+    case 'togglePause':
       return mode === 'following' ? 'paused' : 'following'
     default:
       return assertNever(event)

@@ -40,12 +40,12 @@ export function splitSegments(
   for (const { from, to } of hits) edges.add(from).add(Math.min(to, text.length))
   const boundaries = [...edges].filter(edge => edge <= text.length).sort((a, b) => a - b)
   const segments: Segment[] = []
-  let span = 0
+  let spanIndex = 0
   for (let index = 0; index + 1 < boundaries.length; index++) {
     const from = boundaries[index] ?? 0
     const to = boundaries[index + 1] ?? 0
-    while ((starts[span + 1]?.offset ?? Number.POSITIVE_INFINITY) <= from) span += 1
-    const classes = starts[span]?.classes ?? []
+    while ((starts[spanIndex + 1]?.offset ?? Number.POSITIVE_INFINITY) <= from) spanIndex += 1
+    const classes = starts[spanIndex]?.classes ?? []
     const isHit = hits.some(hit => hit.from <= from && to <= hit.to)
     segments.push({ text: visibleText(text.slice(from, to)), classes: isHit ? [...classes, 'hit'] : classes })
   }

@@ -30,10 +30,10 @@ describe('completeSelector', () => {
     ['!ti|', ['tier']],
     ['app=|,tier=front', ['web', 'api', 'web-admin']],
     ['tier|', null],
-    ['nope=|', null],
+    ['unknown=|', null],
     ['tier in (front) |', null],
     ['xyz|', null],
-  ] as const)('%s', (input, options) => {
+  ] as const)('completes %s with %j', (input, options) => {
     expect(complete(input)).toEqual(options)
   })
 

@@ -13,7 +13,7 @@ const session = (phase: SessionState['phase'], message?: string): SessionState =
 const stale: SourcePhase = {
   phase: 'stale',
   since: 0,
-  reason: { kind: 'unreachable', message: 'Cut.' },
+  reason: { kind: 'unreachable', message: 'Connection reset.' },
   retryAt: null,
 }
 
@@ -39,26 +39,26 @@ it.each([
     'open',
     'Gatehouse is not connected to https://eu.example.',
   ],
-  ['unreachable', session('unreachable', 'Refused.'), [], 'unreachable', 'retry', 'Refused.'],
+  ['unreachable', session('unreachable', 'Connection refused.'), [], 'unreachable', 'retry', 'Connection refused.'],
   [
     'unreachable with stale rows',
-    session('unreachable', 'Refused.'),
+    session('unreachable', 'Connection refused.'),
     [stale],
     'unreachable',
     'retry',
-    "Refused. This context's rows are out of date.",
+    "Connection refused. This context's rows are out of date.",
   ],
   ['signed out', session('loginNeeded', 'Expired.'), [], 'login required', 'retry', 'Expired.'],
   ['still connecting', session('connecting'), [{ phase: 'waiting' }], 'connecting', null, ''],
   ['live', session('ready'), [{ phase: 'live' }], 'live', null, ''],
-  ['disconnected', session('ready'), [stale], 'stale', 'retry', "Cut. This context's rows are out of date."],
+  ['disconnected', session('ready'), [stale], 'stale', 'retry', "Connection reset. This context's rows are out of date."],
   [
     'partly forbidden',
     session('ready'),
-    [{ phase: 'denied', error, readableNamespaces: ['shop', 'till'] }, { phase: 'live' }],
+    [{ phase: 'denied', error, readableNamespaces: ['shop', 'billing'] }, { phase: 'live' }],
     'forbidden',
     null,
-    'No permission to list pods in all namespaces. Showing only namespaces shop, till.',
+    'No permission to list pods in all namespaces. Showing only namespaces shop, billing.',
   ],
   [
     'not serving the kind',

@@ -67,7 +67,7 @@ it.each([
     'Could not load Pods from any context',
     false,
   ],
-] as const)('a list is empty because %s', (_, table, query, title, isTransient) => {
+] as const)('explains an empty list when %s', (_, table, query, title, isTransient) => {
   expect(getEmptyReason(table, query, 'Pods', false)).toMatchObject({ title, isTransient })
 })
 
@@ -77,7 +77,7 @@ it('does not mention the API server or future updates for a snapshot', () => {
     { ...defaultQuery, namespaces: ['shop'] },
     { ...defaultQuery, labelSelector: 'a=b' },
   ])
-    expect(getEmptyReason(snapshot(live), query, 'Pods', true).detail).toMatch(/snapshot|saved list/)
+    expect(getEmptyReason(snapshot(live), query, 'Pods', true).detail).toMatch(/snapshot/)
   expect(getEmptyReason(snapshot(live), defaultQuery, 'Pods', true).title).toBe(
     'The snapshot contains no Pods',
   )

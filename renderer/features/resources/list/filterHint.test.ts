@@ -13,7 +13,6 @@ it.each(
   [
     '',
     'web',
-    'web=',
     'status=Running',
     'STATUS!=Running|Failed',
     'nominatednode=a',
@@ -21,14 +20,14 @@ it.each(
     'http://x',
     'a>b',
     '"status > x"',
-  ].filter(filter => filter !== 'web='),
+  ],
 )('%j needs no hint', filter => {
   expect(getFilterHint(filter, columns)).toBeNull()
 })
 
 it('reports an unknown column and lists the available ones', () => {
-  expect(getFilterHint('web nope=3', columns)).toBe(
-    'No column is named “nope”, so the filter searches for the text “nope=3”. Columns: Name, Status, Restarts, nominatednode.',
+  expect(getFilterHint('web unknown=3', columns)).toBe(
+    'No column is named “unknown”, so the filter searches for the text “unknown=3”. Columns: Name, Status, Restarts, nominatednode.',
   )
 })
 
@@ -42,5 +41,5 @@ it.each([
 })
 
 it('gives no hint before the columns have loaded', () => {
-  expect(getFilterHint('nope=3', [])).toBeNull()
+  expect(getFilterHint('unknown=3', [])).toBeNull()
 })

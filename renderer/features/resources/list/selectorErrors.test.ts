@@ -1,21 +1,21 @@
 import { expect, it } from 'vitest'
 import { getSelectorErrors } from './selectorErrors.ts'
 
-const serverError = 'field label not supported: spec.colour'
+const serverError = 'field label not supported: spec.color'
 
 it.each([
   ['reports no errors for empty selectors', '', '', undefined, [undefined, undefined]],
   [
     'assigns a server error to the field selector',
     '',
-    'spec.colour=red',
+    'spec.color=red',
     serverError,
     [undefined, serverError],
   ],
   [
     'prefers the field selector if both are set',
     'app=web',
-    'spec.colour=red',
+    'spec.color=red',
     serverError,
     [undefined, serverError],
   ],

@@ -11,7 +11,7 @@ test('returns only the contexts with stale rows', () => {
     source('stale', { phase: 'stale', since: 1, reason: error, retryAt: null }),
     source('stale', { phase: 'live' }),
     source('login', { phase: 'loginNeeded', error, since: 1 }),
-    source('none', { phase: 'failed', error }),
+    source('failed', { phase: 'failed', error }),
   ]
   expect(getStaleContexts(sources)).toEqual(['stale', 'login'])
 })

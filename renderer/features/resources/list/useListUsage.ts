@@ -64,7 +64,7 @@ export function withUsageColumns(
   const names = new Set(columns.map(({ name }) => name))
   const added = usageColumns
     .filter(({ name }) => hasUsage && !hidden.includes(name) && !names.has(name))
-    .map(({ name, description }): DisplayColumn => ({ type: 'figure', name, description }))
+    .map(({ name, description }): DisplayColumn => ({ type: 'metric', name, description }))
   if (added.length === 0) return columns
   const ageIndex = columns.findIndex(({ name }) => name === 'Age')
   const index = ageIndex < 0 ? columns.length : ageIndex

@@ -46,7 +46,7 @@ export function ObjectView({ context, objectRef, tab: tabName, violation }: Obje
   const inapplicable = object === null ? new Set<never>() : getInapplicableActions(object)
   const operations = getOperationActions(context, [objectRef], kind, entry, inapplicable)
   const edit = {
-    ...{ title: `Edit ${objectRef.name}`, aliases: ['edit', 'yaml'], action: 'edit' as const },
+    title: `Edit ${objectRef.name}`, aliases: ['edit', 'yaml'], action: 'edit' as const,
     run: () => editObject(context, objectRef),
   }
   useObjectShortcuts(objectRef.resource, selectTab, [edit, ...actions, ...operations])

@@ -135,9 +135,9 @@ test('emits a Rego query with the replicated data and uses its result', () => {
     'shop',
   ])
   expect(evaluate(objects, createRequest(pod({ name: 'db' })))[0]?.query?.key).not.toBe(pending?.query?.key)
-  const withResult = { rego: () => ({ type: 'violations', messages: ['value'] }) as const }
+  const withResult = { rego: () => ({ type: 'violations', messages: ['missing team'] }) as const }
   expect(evaluate(objects, createRequest(pod()), withResult)).toMatchObject([
-    { outcome: 'fail', messages: ['value'] },
+    { outcome: 'fail', messages: ['missing team'] },
   ])
   expect(
     evaluate(objects, createRequest(createObject('v1', 'Secret', 's')), withResult)[0]?.reason,
@@ -173,10 +173,10 @@ test('does not report an expanded workload as unmatched', () => {
 })
 
 test('reads constraints as bindings, with readiness and generated names', () => {
-  const broken = { ...template(), status: { created: true, byPod: [{ errors: [{ message: 'bad' }] }] } }
+  const broken = { ...template(), status: { created: true, byPod: [{ errors: [{ message: 'compile error' }] }] } }
   expect(readEngines(createEngineTestCluster([broken, constraint()])).policies).toMatchObject([
     {
-      readiness: { state: 'notReady', errors: ['bad'] },
+      readiness: { state: 'notReady', errors: ['compile error'] },
       generated: { name: 'gatekeeper-needslabel' },
       bindings: [
         {

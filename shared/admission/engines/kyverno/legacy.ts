@@ -103,7 +103,7 @@ function readCheck(
         ]
       const { group, kind } = context.request.kind
       const autogenRules = generated.filter(({ target }) => target.kind === kind && target.group === group)
-      const outcomes = [original, ...autogenRules.map(({ variant }) => variant())].map(item => item(context))
+      const outcomes = [original, ...autogenRules.map(({ variant }) => variant())].map(run => run(context))
       const matched = outcomes.filter(({ outcome }) => outcome !== 'notMatched')
       return matched.length > 0 ? matched : outcomes.slice(-1)
     },

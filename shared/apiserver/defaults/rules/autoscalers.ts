@@ -110,11 +110,10 @@ export function convertHpaToV2(fields: Fields): void {
   const current = status.currentCPUUtilizationPercentage
   delete status.currentCPUUtilizationPercentage
   if (current !== undefined) {
-    const averageUtilization = current
     status.currentMetrics = [
       createFields({
         type: 'Resource',
-        resource: createFields({ name: 'cpu', current: createFields({ averageUtilization }) }),
+        resource: createFields({ name: 'cpu', current: createFields({ averageUtilization: current }) }),
       }),
     ]
   }

@@ -26,8 +26,8 @@ export function defaultPodResources(spec: Fields): void {
       setDefault(podLimits, name, printQuantity(quantity))
     }
   }
-  if (!isEmpty(podLimits)) resources.limits = podLimits
-  else return
+  if (isEmpty(podLimits)) return
+  resources.limits = podLimits
   const requests = getChild(resources, 'requests') ?? emptyFields()
   for (const [name, quantity] of sumPodResources(objectOf({ spec }), 'requests')) {
     if (isPodLevelResource(name) && !isHugePages(name)) setDefault(requests, name, printQuantity(quantity))

@@ -100,7 +100,7 @@ describe('taints and tolerations', () => {
   })
 
   it.each([
-    ['none', [], ['not-ready', 'unreachable']],
+    ['nothing', [], ['not-ready', 'unreachable']],
     ['one taint', [{ key: 'node.kubernetes.io/not-ready', effect: 'NoExecute' }], ['unreachable']],
     ['any effect', [{ key: 'node.kubernetes.io/unreachable', operator: 'Exists' }], ['not-ready']],
     ['everything', [{ operator: 'Exists' }], []],
@@ -132,7 +132,7 @@ describe('taints and tolerations', () => {
 describe('Priority', () => {
   const high = { metadata: { name: 'high' }, value: 1000, preemptionPolicy: 'Never' }
   const standard = {
-    metadata: { name: 'usual' },
+    metadata: { name: 'standard' },
     value: 10,
     globalDefault: true,
     preemptionPolicy: 'PreemptLowerPriority',
@@ -158,7 +158,7 @@ describe('Priority', () => {
   })
 
   it.each([
-    ['a missing class', { priorityClassName: 'gone' }, 'no PriorityClass with name gone was found'],
+    ['a missing class', { priorityClassName: 'missing' }, 'no PriorityClass with name missing was found'],
     [
       'a conflicting priority',
       { priorityClassName: 'high', priority: 7 },
@@ -219,7 +219,7 @@ describe('RuntimeClass', () => {
   })
 
   it.each([
-    ['a missing class', { runtimeClassName: 'gone' }, 'pod rejected: RuntimeClass "gone" not found'],
+    ['a missing class', { runtimeClassName: 'missing' }, 'pod rejected: RuntimeClass "missing" not found'],
     [
       'a conflicting overhead',
       { runtimeClassName: 'fast', overhead: { cpu: '1' } },
@@ -272,7 +272,7 @@ describe('default classes', () => {
     ['picks the newest default StorageClass', { spec: {} }, [older, newer], 'b'],
     ['breaks ties by name', { spec: {} }, [defaultClass('z', 'x'), defaultClass('y', 'x')], 'y'],
     ['sets nothing without a default class', { spec: {} }, [{ metadata: { name: 'a' } }], undefined],
-    ['keeps an explicit class', { spec: { storageClassName: 'own' } }, [older], 'own'],
+    ['keeps an explicit class', { spec: { storageClassName: 'custom' } }, [older], 'custom'],
     ['keeps an empty class name', { spec: { storageClassName: '' } }, [older], ''],
     [
       'respects the legacy annotation',
@@ -325,27 +325,27 @@ describe('storage', () => {
   const bound = { status: { phase: 'Bound' } }
   const cluster = createClusterState([
     'StorageClass',
-    [{ metadata: { name: 'grows' }, allowVolumeExpansion: true }, { metadata: { name: 'fixed' } }],
+    [{ metadata: { name: 'expandable' }, allowVolumeExpansion: true }, { metadata: { name: 'fixed' } }],
   ])
   const notResizable =
     'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
   it.each([
     ['the same size', claim('1Gi', 'fixed', bound), claim('1024Mi', 'fixed'), undefined],
     ['smaller', claim('2Gi', 'fixed', bound), claim('1Gi', 'fixed'), undefined],
-    ['larger', claim('1Gi', 'grows', bound), claim('2Gi', 'grows'), undefined],
+    ['larger', claim('1Gi', 'expandable', bound), claim('2Gi', 'expandable'), undefined],
     [
       'larger, unbound',
-      claim('1Gi', 'grows'),
-      claim('2Gi', 'grows'),
+      claim('1Gi', 'expandable'),
+      claim('2Gi', 'expandable'),
       'Only bound persistent volume claims can be expanded',
     ],
     ['larger, class without expansion', claim('1Gi', 'fixed', bound), claim('2Gi', 'fixed'), notResizable],
-    ['larger, missing class', claim('1Gi', 'gone', bound), claim('2Gi', 'gone'), notResizable],
+    ['larger, missing class', claim('1Gi', 'missing', bound), claim('2Gi', 'missing'), notResizable],
     ['larger, no class', claim('1Gi', '', bound), claim('2Gi', ''), notResizable],
   ])('validates a PVC resize: %s', (_, oldObject, object, detail) => {
     const request = createRequest(object, {
       ...forResource('', 'persistentvolumeclaims', 'PersistentVolumeClaim'),
-      ...{ operation: 'UPDATE', oldObject, name: 'data' },
+      operation: 'UPDATE', oldObject, name: 'data',
     })
     const message = detail === undefined ? undefined : `persistentvolumeclaims "data" is forbidden: ${detail}`
     expect(run(volumeClaimResize, request, cluster).denied?.message).toBe(message)

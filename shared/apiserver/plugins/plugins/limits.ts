@@ -31,7 +31,7 @@ export function findLimitViolations(
   object: JsonObject,
   minor: number,
 ): readonly LimitViolation[] {
-  const limits = objectsAt(objectOf(ownValue(objectOf(range), 'spec')), 'limits')
+  const limits = objectsAt(range.spec, 'limits')
   return limits.flatMap((limit, index) => {
     const type = textAt(limit, 'type')
     return getRequirements(type, resource, object, minor).flatMap(requirements =>

@@ -75,17 +75,17 @@ describe('ServiceAccount', () => {
   it('copies pull secrets to a pod that has none', () => {
     const cluster = clusterWithAccounts(account({ imagePullSecrets: [{ name: 's' }] }))
     expect(specOf(run(serviceAccount, pod({}), cluster).object).imagePullSecrets).toEqual([{ name: 's' }])
-    const podWithSecret = pod({ imagePullSecrets: [{ name: 'own' }] })
+    const podWithSecret = pod({ imagePullSecrets: [{ name: 'app-secret' }] })
     expect(specOf(run(serviceAccount, podWithSecret, cluster).object).imagePullSecrets).toEqual([
-      { name: 'own' },
+      { name: 'app-secret' },
     ])
   })
 
   it.each([
     [
       'a missing account',
-      { serviceAccountName: 'gone' },
-      'error looking up service account shop/gone: serviceaccount "gone" not found',
+      { serviceAccountName: 'missing' },
+      'error looking up service account shop/missing: serviceaccount "missing" not found',
     ],
     [
       'an unlisted secret in a volume',
@@ -122,7 +122,7 @@ describe('ServiceAccount', () => {
         namespace: 'shop',
         annotations: { 'kubernetes.io/enforce-mountable-secrets': 'true' },
       },
-      secrets: [{ name: 'own' }],
+      secrets: [{ name: 'app-secret' }],
     }
     const message = `pods "p" is forbidden: ${detail}`
     expect(run(serviceAccount, pod(spec), clusterWithAccounts(strict)).denied?.message).toBe(message)
@@ -244,7 +244,7 @@ describe('LimitRanger', () => {
       'cpu max limit to request ratio per Container is 2, but no request is specified or request is 0',
     ],
     ['values within bounds', { cpu: '1' }, { cpu: '2' }, { min: { cpu: '1' }, max: { cpu: '2' } }, undefined],
-  ])('%s', (_, requests, limits, limit, detail) => {
+  ])('checks container bounds: %s', (_, requests, limits, limit, detail) => {
     const request = pod({ containers: [containerWithResources(requests, limits)] })
     const result = run(limitBounds, request, clusterWithLimit({ type: 'Container', ...limit }))
     expect(result.denied?.message).toBe(detail === undefined ? undefined : `pods "p" is forbidden: ${detail}`)

@@ -146,6 +146,6 @@ const createTokenVolume = (name: string): JsonObject => ({
         },
       },
     ],
-    defaultMode: 420,
+    defaultMode: 0o644,
   },
 })

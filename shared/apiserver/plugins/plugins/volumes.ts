@@ -3,7 +3,7 @@ import { compareQuantities } from '#shared/quantity/quantity.ts'
 import { toQuantity } from '#shared/quantity/resourceList.ts'
 import { defineWritePlugin } from '../admissionPlugin.ts'
 
-const finalizers: readonly (readonly [string, string, string])[] = [
+const finalizers: readonly (readonly [group: string, resource: string, finalizer: string])[] = [
   ['', 'persistentvolumes', 'kubernetes.io/pv-protection'],
   ['', 'persistentvolumeclaims', 'kubernetes.io/pvc-protection'],
   ['storage.k8s.io', 'volumeattributesclasses', 'kubernetes.io/vac-protection'],

@@ -90,8 +90,8 @@ describe('baseline', () => {
       singleContainerSpec({ windowsOptions: { hostProcess: true } }),
       'hostProcess (container "c" must not set securityContext.windowsOptions.hostProcess=true)',
     ],
-  ])('%s', (_, spec, expected) => {
-    expect(describeViolations(spec, 'baseline')).toBe(expected)
+  ])('reports the expected violations for %s', (_, spec, expected) => {
+  expect(describeViolations(spec, 'baseline')).toBe(expected)
     expect(describeViolations(spec, 'privileged')).toBe('')
   })
 })
@@ -118,12 +118,12 @@ describe('restricted', () => {
 
   it.each<[string, JsonObject, string]>([
     [
-      'root',
+      'reports runAsUser=0',
       singleContainerSpec({ ...restrictedContext, runAsUser: 0 }),
       'runAsUser=0 (container "c" must not set runAsUser=0)',
     ],
     [
-      'a container with runAsNonRoot=false',
+      'reports a container with runAsNonRoot=false',
       {
         securityContext: { runAsNonRoot: true },
         ...singleContainerSpec({ ...restrictedContext, runAsNonRoot: false }),
@@ -131,7 +131,7 @@ describe('restricted', () => {
       'runAsNonRoot != true (container "c" must not set securityContext.runAsNonRoot=false)',
     ],
     [
-      'volumes',
+      'reports restricted volume types',
       {
         ...singleContainerSpec(restrictedContext),
         volumes: [{ name: 'v', nfs: {} }, { name: 'w' }, { name: 'x', secret: {} }],
@@ -185,7 +185,7 @@ describe('readPolicy', () => {
       Object.entries(entries).map(([key, value]) => [`pod-security.kubernetes.io/${key}`, value]),
     )
   it.each([
-    ['no settings', {}, 'privileged', 'privileged', 'privileged'],
+    ['defaults to privileged without labels', {}, 'privileged', 'privileged', 'privileged'],
     ['warn defaults to the enforce level', { enforce: 'baseline' }, 'baseline', 'privileged', 'baseline'],
     [
       'an explicit warn level wins',
@@ -212,7 +212,7 @@ describe('readPolicy', () => {
     ['latest', 'latest'],
     ['v1.025', 'latest'],
     ['v2.0', 'latest'],
-  ])('version %s', (text, version) => {
+  ])('parses the version label %s as %s', (text, version) => {
     expect(readPolicy(label({ enforce: 'baseline', 'enforce-version': text })).enforce.version).toBe(version)
   })
 })

@@ -64,7 +64,7 @@ describe('ResourceQuota', () => {
       'failed quota: q: must specify limits.cpu for: c; memory for: c',
     ],
     [
-      'accepts pod-level resources instead',
+      'accepts pod-level resources instead of container resources',
       pod({}, { resources: { requests: { cpu: '1' } } }),
       { cpu: '1' },
       { cpu: '0' },
@@ -85,7 +85,7 @@ describe('ResourceQuota', () => {
       'exceeded quota: q, requested: requests.example.com/gpu=2, used: requests.example.com/gpu=0, limited: requests.example.com/gpu=1',
     ],
     [
-      'overhead counts',
+      'counts pod overhead',
       pod({ cpu: '1' }, { overhead: { cpu: '1' } }),
       { cpu: '1' },
       { cpu: '0' },
@@ -169,7 +169,7 @@ describe('ResourceQuota', () => {
       'services.nodeports',
       '1',
     ],
-    ['claims', resourceRequest('', 'persistentvolumeclaims', { spec: {} }), 'persistentvolumeclaims', '1'],
+    ['PVCs', resourceRequest('', 'persistentvolumeclaims', { spec: {} }), 'persistentvolumeclaims', '1'],
     [
       'storage of a class, in whole bytes',
       resourceRequest('', 'persistentvolumeclaims', {

@@ -99,7 +99,7 @@ function getUsageDelta(
   usage: ResourceList,
 ): ResourceList {
   const old = objectOf(request.oldObject)
-  const isStored = textAt(objectOf(ownValue(old, 'metadata')), 'resourceVersion') !== ''
+  const isStored = textAt(ownValue(old, 'metadata'), 'resourceVersion') !== ''
   const wasCharged =
     request.operation === 'UPDATE' &&
     isStored &&
@@ -110,7 +110,7 @@ function getUsageDelta(
 
 function checkQuota(run: PluginRun, quota: KubeObject, added: ResourceList): PluginResult {
   const { name } = identityOf(quota)
-  const status = objectOf(ownValue(objectOf(quota), 'status'))
+  const status = objectOf(quota.status)
   const [hard, used] = [resourceListAt(status, 'hard'), resourceListAt(status, 'used')]
   const requested = maskResources(added, hard.keys())
   const newUsage = addLists(used, requested)
@@ -145,7 +145,7 @@ function checkQuota(run: PluginRun, quota: KubeObject, added: ResourceList): Plu
 }
 
 const getResourceNames = (quota: KubeObject, part: 'hard' | 'used'): readonly string[] =>
-  Object.keys(objectOf(ownValue(objectOf(ownValue(objectOf(quota), 'status')), part)))
+  Object.keys(objectOf(objectOf(quota.status)[part]))
 
 const sortNames = (names: readonly string[]): readonly string[] => names.toSorted(compareNames)
 

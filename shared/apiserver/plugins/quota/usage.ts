@@ -69,7 +69,6 @@ function createPodEvaluator(request: TraceRequest, object: JsonObject, cluster: 
     request.operation === 'UPDATE' &&
     request.subresource === '' &&
     isTerminating(object) !== isTerminating(objectOf(request.oldObject))
-  const usesPodLevelResources = hasPodLevelResources(cluster.minor)
   return {
     handles: isCreate || isResize || changesScope,
     tracks: name =>
@@ -77,7 +76,7 @@ function createPodEvaluator(request: TraceRequest, object: JsonObject, cluster: 
     inScope: (scope, pod) => podInScope(scope, pod, cluster.minor),
     usage: pod => getPodUsage(pod, cluster),
     checkConstraints: (tracked, pod) =>
-      usesPodLevelResources(pod) ? null : checkPodConstraints(tracked, pod),
+      hasPodLevelResources(pod, cluster.minor) ? null : checkPodConstraints(tracked, pod),
   }
 }
 
@@ -87,8 +86,7 @@ const isExtendedResource = (name: string): boolean =>
   (name.startsWith('requests.') && name.includes('/') && !name.includes('kubernetes.io/'))
 
 const hasPodLevelResources =
-  (minor: number) =>
-  (pod: JsonObject): boolean => {
+  (pod: JsonObject, minor: number): boolean => {
     const resources = objectOf(ownValue(objectOf(ownValue(pod, 'spec')), 'resources'))
     return (
       minor >= 34 &&
@@ -104,7 +102,7 @@ function getPodUsage(pod: JsonObject, { now, minor }: ClusterState): ResourceLis
   const options = {
     withStatus: minor >= 33,
     withOverhead: true,
-    ...(hasPodLevelResources(minor)(pod) ? { podLevel: isPodLevelResource } : {}),
+    ...(hasPodLevelResources(pod, minor) ? { podLevel: isPodLevelResource } : {}),
   }
   const used = computeUsage(
     sumPodResources(pod, 'requests', options),

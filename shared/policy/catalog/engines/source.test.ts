@@ -122,7 +122,7 @@ it.each([
   ['enforced exempt', kyvernoOnNamespaces('selector: {matchLabels: {team: shop}}')],
   ['enforced exempt', kyvernoOnNamespaces('', '{any: [{resources: {names: [lab]}}]}')],
   ['exempt exempt', kyvernoOnNamespaces('namespaceSelector: {matchLabels: {team: shop}}')],
-])('computes coverage for Namespace objects, case %#: %s', (expected, objects) => {
+])('reports coverage "%s" for the Namespace objects shop and lab (case %#)', (expected, objects) => {
   const rows = buildRows(objects.map(manifest => manifest.replaceAll('configmaps', 'namespaces')))
   expect(['shop', 'lab'].map(team => coverage(rows, team, { team }).split(':')[0]).join(' ')).toBe(expected)
 })

@@ -68,11 +68,11 @@ function checkCompiles(
 
 function checkConstant(
   owner: ExpressionOwner,
-  { role, field, compiled, constant: value }: FieldExpression,
+  { role, field, compiled, constant }: FieldExpression,
 ): readonly FindingDraft[] {
   const isMatchCondition = isCondition(role)
   // An always-false validation may be an intentional deny-all, so it is not reported.
-  if (isMatchCondition ? value !== false : value !== true) return []
+  if (isMatchCondition ? constant !== false : constant !== true) return []
   const evidence = isMatchCondition
     ? [`The match condition “${compiled.source}” is always false, so ${owner.name} never runs.`]
     : [`The validation “${compiled.source}” is always true, so it never denies a request.`]

@@ -78,27 +78,27 @@ const restricted = {
 const pod = (image: string, labels: object = {}, container: object = { securityContext: restricted }) => ({
   apiVersion: 'v1',
   kind: 'Pod',
-  metadata: { name: 'tried', labels },
+  metadata: { name: 'example', labels },
   spec: { containers: [{ name: 'main', image, ...container }] },
 })
 const validImage = 'registry.lanternfish.example/shop/web:2.14.1'
 
 describe('a dry run', () => {
   it('returns the resulting object without storing it', async () => {
-    const { status, body } = await send('POST', `${shop}/configmaps?dryRun=All`, configMap('tried'))
+    const { status, body } = await send('POST', `${shop}/configmaps?dryRun=All`, configMap('example'))
     expect(status).toBe(201)
-    expect(body).toMatchObject({ data: { a: 'b' }, metadata: { name: 'tried', namespace: 'shop' } })
+    expect(body).toMatchObject({ data: { a: 'b' }, metadata: { name: 'example', namespace: 'shop' } })
     expect(body.metadata.uid).toMatch(/^[0-9a-f-]{36}$/)
     expect(Date.parse(String(body.metadata.creationTimestamp))).toBeGreaterThan(0)
     expect(body.metadata.resourceVersion).toBeUndefined()
-    expect(store.get({ group: '', resource: 'configmaps' }, 'shop', 'tried')).toBeNull()
+    expect(store.get({ group: '', resource: 'configmaps' }, 'shop', 'example')).toBeNull()
   })
 
   it('generates a name from generateName', async () => {
-    const body = configMap('', { metadata: { generateName: 'made-' } })
+    const body = configMap('', { metadata: { generateName: 'prefix-' } })
     const response = await send('POST', `${shop}/configmaps?dryRun=All`, body)
-    expect(response.body.metadata.name).toMatch(/^made-[a-z0-9]{5}$/)
-    expect(response.body.metadata.name).not.toBe('made-xxxxx')
+    expect(response.body.metadata.name).toMatch(/^prefix-[a-z0-9]{5}$/)
+    expect(response.body.metadata.name).not.toBe('prefix-xxxxx')
   })
 
   it('preserves the UID, resource version, managers and status on update', async () => {
@@ -121,7 +121,7 @@ describe('a dry run', () => {
 
   it('returns a Table if requested', async () => {
     const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json'
-    const { body } = await send('POST', `${shop}/configmaps?dryRun=All`, configMap('tried'), { accept })
+    const { body } = await send('POST', `${shop}/configmaps?dryRun=All`, configMap('example'), { accept })
     expect(body.kind).toBe('Table')
   })
 
@@ -159,7 +159,7 @@ describe('supported verbs', () => {
       200,
     ],
     ['DELETE', '/apis/policy.lanternfish.example/v1/namespaces/shop/replicalimits/default', undefined, 200],
-  ])('%s %s', async (method, path, body, code) => {
+  ])('accepts %s %s', async (method, path, body, code) => {
     const { status, body: responseBody } = await send(method, `${path}?dryRun=All`, body)
     expect(status, JSON.stringify(responseBody)).toBe(code)
   })
@@ -176,12 +176,12 @@ describe('supported verbs', () => {
   })
 
   it('merges containers by name in a strategic merge patch', async () => {
-    const patch = { spec: { template: { spec: { containers: [{ name: 'more', image: validImage }] } } } }
+    const patch = { spec: { template: { spec: { containers: [{ name: 'sidecar', image: validImage }] } } } }
     const response = await send('PATCH', `${apps}/shop/deployments/web?dryRun=All`, patch, {
       'content-type': 'application/strategic-merge-patch+json',
     })
     const { template } = response.body.spec as { template: { spec: { containers: { name: string }[] } } }
-    expect(template.spec.containers.map(({ name }) => name)).toEqual(['web', 'more'])
+    expect(template.spec.containers.map(({ name }) => name)).toEqual(['web', 'sidecar'])
   })
 })
 
@@ -195,10 +195,10 @@ describe('invalid requests', () => {
     ['a number', 'POST', `${shop}/configmaps`, '7', {}, 400],
     ['an empty body', 'POST', `${shop}/configmaps`, '', {}, 400],
     ['invalid metadata', 'POST', `${shop}/configmaps`, { metadata: 7 }, {}, 400],
-    ['too deep', 'POST', `${shop}/configmaps`, `${'['.repeat(20_000)}${']'.repeat(20_000)}`, {}, 400],
-    ['too long', 'POST', `${shop}/configmaps`, `"${'x'.repeat(3 * 1024 * 1024)}"`, {}, 413],
+    ['deeply nested JSON', 'POST', `${shop}/configmaps`, `${'['.repeat(20_000)}${']'.repeat(20_000)}`, {}, 400],
+    ['an oversized body', 'POST', `${shop}/configmaps`, `"${'x'.repeat(3 * 1024 * 1024)}"`, {}, 413],
     ['an unknown media type', 'POST', `${shop}/configmaps`, 'x', csvHeaders, 415],
-    ['an unknown kind', 'POST', `${shop}/nothings`, configMap('x'), {}, 404],
+    ['an unknown kind', 'POST', `${shop}/unknowns`, configMap('x'), {}, 404],
     ['a mismatched kind', 'POST', `${shop}/configmaps`, { ...configMap('x'), kind: 'Secret' }, {}, 400],
     [
       'a mismatched namespace',
@@ -211,9 +211,9 @@ describe('invalid requests', () => {
     ['a namespace for a cluster-scoped resource', 'POST', `${shop}/nodes`, {}, {}, 404],
     ['no namespace', 'POST', '/api/v1/configmaps', configMap('x'), {}, 405],
     ['a duplicate name', 'POST', `${shop}/configmaps`, configMap('feature-flags'), {}, 409],
-    ['a missing namespace', 'POST', '/api/v1/namespaces/none/configmaps', configMap('x'), {}, 404],
+    ['a missing namespace', 'POST', '/api/v1/namespaces/missing/configmaps', configMap('x'), {}, 404],
     [
-      'an older version',
+      'a stale resourceVersion',
       'PUT',
       `${shop}/configmaps/feature-flags`,
       configMap('x', { metadata: { name: 'feature-flags', resourceVersion: '1' } }),
@@ -229,9 +229,9 @@ describe('invalid requests', () => {
       409,
     ],
     ['a mismatched name', 'PUT', `${shop}/configmaps/feature-flags`, configMap('other'), {}, 400],
-    ['a missing object', 'PUT', `${shop}/configmaps/none`, configMap('none'), {}, 404],
-    ['a missing object', 'PATCH', `${shop}/configmaps/none`, {}, patch, 404],
-    ['a missing object', 'DELETE', `${shop}/configmaps/none`, undefined, {}, 404],
+    ['a missing object', 'PUT', `${shop}/configmaps/missing`, configMap('missing'), {}, 404],
+    ['a missing object', 'PATCH', `${shop}/configmaps/missing`, {}, patch, 404],
+    ['a missing object', 'DELETE', `${shop}/configmaps/missing`, undefined, {}, 404],
     [
       'an apply without a manager',
       'PATCH',
@@ -245,7 +245,7 @@ describe('invalid requests', () => {
       'an operation that fails',
       'PATCH',
       `${shop}/configmaps/feature-flags`,
-      [{ op: 'remove', path: '/none' }],
+      [{ op: 'remove', path: '/missing' }],
       jsonPatchHeaders,
       422,
     ],
@@ -265,9 +265,9 @@ describe('invalid requests', () => {
       patch,
       200,
     ],
-    ['a connection', 'POST', `${shop}/pods/x/exec`, {}, {}, 400],
-    ['an unknown subresource', 'PUT', `${shop}/pods/x/nothing`, {}, {}, 404],
-  ])('%s (%s %s)', async (_label, method, path, body, headers, code) => {
+    ['an exec request', 'POST', `${shop}/pods/x/exec`, {}, {}, 400],
+    ['an unknown subresource', 'PUT', `${shop}/pods/x/unknown`, {}, {}, 404],
+  ])('handles %s (%s %s)', async (_label, method, path, body, headers, code) => {
     const response = await send(method, `${path}?dryRun=All`, body, headers)
     expect(response.status, JSON.stringify(response.body).slice(0, 300)).toBe(code)
     if (code !== 200)
@@ -441,7 +441,7 @@ describe('examples from the guide', () => {
     expect(response.status).toBe(422)
     const events = store.collection({ group: '', resource: 'events' }).list('shop')
     const eventMessage = String(events.find(({ reason }) => reason === 'FailedCreate')?.message)
-    expect(eventMessage.replace(/pods "[^"]+"/, 'pods "tried"')).toBe(
+    expect(eventMessage.replace(/pods "[^"]+"/, 'pods "example"')).toBe(
       `Error creating: ${response.body.message}`,
     )
     const withoutLabel = await send('POST', `${shop}/pods?dryRun=All`, pod(validImage))

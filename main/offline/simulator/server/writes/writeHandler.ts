@@ -358,8 +358,7 @@ export class WriteHandler {
   /** Writes a Scale's replica count to its parent object. */
   #storeScale(context: WriteContext, stored: KubeObject, scale: JsonObject): KubeObject {
     const { resource } = context.write
-    const { group, version, kind: name } = resource
-    const kind = { group, version, kind: name }
+    const kind = { group: resource.group, version: resource.version, kind: resource.kind }
     const old = stored as unknown as JsonObject
     const scaled = { ...old, spec: { ...fieldsOf(old.spec), replicas: fieldsOf(scale.spec).replicas ?? 0 } }
     const withManagers = this.#withManagedFields({ ...context, kind }, old, scaled as unknown as JsonObject)
@@ -444,11 +443,10 @@ export class WriteHandler {
     const { clock } = this.#options
     const isTimedOut = (): boolean => clock.elapsed() > deadline
     if (isTimedOut()) throw timeoutError()
-    const policyEngineOptions = { hasRealResponses: true }
     const trace = traceRequest(request, cluster, {
       compiled: this.#compiledPolicies,
       isCancelled: isTimedOut,
-      engines: policyEngineOptions,
+      engines: { hasRealResponses: true },
     })
     if (isTimedOut()) throw timeoutError()
     const unknownStep = trace.steps.find(step => step.certainty === 'unknown' && step.isNotReached !== true)

@@ -147,26 +147,13 @@ it('shows lists of objects as tables in the generic summary', () => {
 })
 
 it.each([
-  ...[
-    '/Namespace',
-    '/ResourceQuota',
-    '/LimitRange',
-    '/Secret',
-    'networking.k8s.io/NetworkPolicy',
-    'networking.k8s.io/Ingress',
-  ],
-  ...['gateway.networking.k8s.io/Gateway', 'gateway.networking.k8s.io/GRPCRoute', 'argoproj.io/Application'],
-  ...[
-    'helm.toolkit.fluxcd.io/HelmRelease',
-    'source.toolkit.fluxcd.io/Bucket',
-    'resource.k8s.io/ResourceClaim',
-  ],
-  ...['apiregistration.k8s.io/APIService', 'wgpolicyk8s.io/PolicyReport', 'example.com/Thing'],
+  '/Namespace', '/ResourceQuota', '/LimitRange', '/Secret', 'networking.k8s.io/NetworkPolicy', 'networking.k8s.io/Ingress',
+  'gateway.networking.k8s.io/Gateway', 'gateway.networking.k8s.io/GRPCRoute', 'argoproj.io/Application',
+  'helm.toolkit.fluxcd.io/HelmRelease', 'source.toolkit.fluxcd.io/Bucket', 'resource.k8s.io/ResourceClaim',
+  'apiregistration.k8s.io/APIService', 'wgpolicyk8s.io/PolicyReport', 'example.com/Thing',
 ])('summarizes a malformed %s', type => {
   const names =
-    'rules matches backendRefs listeners parentRefs ingress from ports podSelector resources sources history devices requests results limits hard conditions method'.split(
-      ' ',
-    )
+    ['rules', 'matches', 'backendRefs', 'listeners', 'parentRefs', 'ingress', 'from', 'ports', 'podSelector', 'resources', 'sources', 'history', 'devices', 'requests', 'results', 'limits', 'hard', 'conditions', 'method']
   const nest = (inner: unknown) => Object.fromEntries(names.map(name => [name, inner]))
   for (const invalid of [null, 3, 'x', [null, 3, []], { toString: 1 }]) {
     for (const value of [invalid, nest(invalid), nest([nest(invalid)])]) {

@@ -21,9 +21,9 @@ const getTerms = (subject: KubeObject) => summarizeObject(subject).facts.map(fac
 
 describe('bytes', () => {
   it.each([
-    ['text that looks like markup stays text', 'e29mVWZhY10+dFs4OThkZnM=', '{ofUfac]>t[898dfs'],
+    ['decodes printable punctuation as text', 'e29mVWZhY10+dFs4OThkZnM=', '{ofUfac]>t[898dfs'],
     ['treats invalid UTF-8 as binary', '/v8A', null],
-    ['a byte order mark is kept', '77u/YQ==', '\ufeffa'],
+    ['keeps a byte order mark', '77u/YQ==', '\ufeffa'],
     ['decodes empty input as an empty string', '', ''],
   ])('%s', (_name, base64, expected) => {
     expect(decodePrintableText(tryDecodeBase64(base64)!)).toBe(expected)
@@ -78,7 +78,7 @@ describe('conditions', () => {
       { type: 'Ready', status: 'False', lastTransitionTime: '2026-01-01T00:00:00Z' },
       { type: 'MemoryPressure', status: 'False', lastTransitionTime: '2026-01-03T00:00:00Z' },
       { type: 'KernelDeadlock', status: 'True', lastTransitionTime: '2026-01-02T00:00:00Z' },
-      { type: 'Odd', status: 'Maybe' },
+      { type: 'Custom', status: 'Maybe' },
       null,
       'x',
     ]
@@ -86,7 +86,7 @@ describe('conditions', () => {
       getConditions(createObject('v1', 'Node', { status: { conditions } })).map(
         ({ type, tone }) => `${type} ${tone}`,
       ),
-    ).toEqual(['KernelDeadlock bad', 'Ready bad', 'MemoryPressure good', 'Odd unknown'])
+    ).toEqual(['KernelDeadlock bad', 'Ready bad', 'MemoryPressure good', 'Custom unknown'])
   })
 })
 
@@ -150,7 +150,7 @@ describe('container failures', () => {
         state: { waiting: { reason: 'CrashLoopBackOff', message: 'back-off 5m' } },
         lastState: { terminated: { exitCode: 1, reason: 'Error', finishedAt: '2026-01-01T00:00:00Z' } },
       },
-      { name: 'fine', state: { running: {} } },
+      { name: 'healthy', state: { running: {} } },
       { name: 'starting', state: { waiting: { reason: 'ContainerCreating' } } },
       { name: 'done', state: { terminated: { exitCode: 0 } } },
     ]

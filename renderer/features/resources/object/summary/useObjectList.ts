@@ -16,7 +16,7 @@ export function useObjectList(resource: Resource, namespace: string): ObjectList
   const { context } = useSubject()
   const { snapshot } = useTable({
     sources: [{ context, resource, namespaces: namespace === '' ? [] : [namespace] }],
-    ...{ labelSelector: '', fieldSelector: '', filter: '', sort: { column: 'Name', descending: false } },
+    labelSelector: '', fieldSelector: '', filter: '', sort: { column: 'Name', descending: false },
   })
   const reasons = snapshot.sources.flatMap(({ status }) => {
     if (status.phase === 'live') return status.partial?.message ?? []
@@ -24,9 +24,6 @@ export function useObjectList(resource: Resource, namespace: string): ObjectList
     return ['error' in status ? status.error.message : 'Loading…']
   })
   const incompleteReason = snapshot.error?.message ?? (snapshot.isLoaded ? (reasons[0] ?? null) : 'Loading…')
-  return {
-    rows: snapshot.rows.filter(row => row !== undefined),
-    total: snapshot.total,
-    gap: incompleteReason,
-  }
+  const rows = snapshot.rows.filter(row => row !== undefined)
+  return { rows, total: snapshot.total, gap: incompleteReason }
 }

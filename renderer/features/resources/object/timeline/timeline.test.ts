@@ -12,8 +12,8 @@ const event = (overrides: Partial<EventRecord>): EventRecord => ({
   id: 'e',
   type: 'Normal',
   reason: 'Pulled',
-  message: 'm',
-  source: 'kubelet, a',
+  message: 'Image pulled',
+  source: 'kubelet, node-1',
   fieldPath: '',
   count: 1,
   firstSeen: ago(5),
@@ -111,7 +111,7 @@ describe('buildTimeline', () => {
 
 test('returns an empty timeline for a malformed object', () => {
   const malformed = {
-    kind: 'Odd',
+    kind: 'Widget',
     metadata: {},
     status: { conditions: 'x', containerStatuses: [null, 3, {}] },
   }
@@ -120,8 +120,7 @@ test('returns an empty timeline for a malformed object', () => {
 
 describe('axis', () => {
   const entryAt = (minutes: number): TimelineEntry => ({
-    ...{ id: String(minutes), type: 'event', lane: 'x', tone: null },
-    ...{ title: '', detail: '', count: 1, source: '', from: ago(minutes), to: ago(minutes) },
+    id: String(minutes), type: 'event', lane: 'Pulled', tone: null, title: '', detail: '', count: 1, source: '', from: ago(minutes), to: ago(minutes),
   })
 
   test('defaults to the shortest span that fits the events', () => {

@@ -11,7 +11,7 @@ const object: KubeObject = {
     name: 'x',
     managedFields: [
       {
-        manager: 'me',
+        manager: 'kubectl',
         operation: 'Apply',
         time: '2026-01-01T00:00:00Z',
         fieldsV1: { 'f:spec': { 'f:list': {} } },
@@ -63,12 +63,12 @@ describe('FieldNotes', () => {
       path: 'spec.list',
       type: 'list of object',
       description: 'A list.',
-      owners: [{ manager: 'me', operation: 'Apply' }],
+      owners: [{ manager: 'kubectl', operation: 'Apply' }],
     })
     expect(notes.at(['spec', 'list', 0, 'name'])).toMatchObject({
       path: 'spec.list[0].name',
       type: 'string',
-      owners: [{ manager: 'me' }],
+      owners: [{ manager: 'kubectl' }],
     })
   })
 
