@@ -6,8 +6,8 @@ import { isSoak } from './test/support/soak.ts'
 Reflect.deleteProperty(Error, 'prepareStackTrace')
 
 /** The main user journeys, which `npm test` runs. */
-const journeys = 'sample/{compat,stories,writes}.spec.ts'
-const realistic =
+const journeySpecs = 'sample/{compat,stories,writes}.spec.ts'
+const realisticSpecs =
   'cluster/{access,authoring,helm,map,network,pasteError,policies,search,summaries,trace}.spec.ts'
 
 export default defineConfig({
@@ -27,12 +27,12 @@ export default defineConfig({
   forbidOnly: true,
   reporter: [['list'], ['./build/durations.ts'], ['json', { outputFile: 'test-results/playwright.json' }]],
   projects: [
-    { name: 'journeys', testMatch: journeys },
-    { name: 'sample', testMatch: '{components,sample,electron}/**/*.spec.ts', testIgnore: journeys },
+    { name: 'journeys', testMatch: journeySpecs },
+    { name: 'sample', testMatch: '{components,sample,electron}/**/*.spec.ts', testIgnore: journeySpecs },
     // One worker, so that each fixture is installed once.
-    { name: 'realistic', testMatch: realistic, workers: 1 },
+    { name: 'realistic', testMatch: realisticSpecs, workers: 1 },
     { name: 'platform', testMatch: 'platform/*.spec.ts', workers: 1 },
-    { name: 'cluster', testMatch: 'cluster/**/*.spec.ts', testIgnore: realistic },
+    { name: 'cluster', testMatch: 'cluster/**/*.spec.ts', testIgnore: realisticSpecs },
   ],
   use: {
     viewport: { width: 1600, height: 1000 },

@@ -52,8 +52,8 @@ const source = '^(main|renderer|preload|shared)/'
 const tests = '\\.test\\.tsx?$'
 const forbid = (name, from, to) => ({ name, severity: 'error', from, to })
 
-function layerRules(folder, ordered) {
-  const names = ordered.map(layer => layer.replaceAll(' ', '|'))
+function layerRules(folder, folderLayers) {
+  const names = folderLayers.map(layer => layer.replaceAll(' ', '|'))
   return [...names, '[^/]+'].map((layer, index) => {
     const dependencies = names.slice(0, index).map(name => `^${folder}/(${name})/`)
     return forbid(
@@ -92,7 +92,7 @@ export default {
       { path: '^(main|renderer|shared)/', pathNot: '^main/(index\\.ts|hosts/electron/)' },
       { path: '^electron$|node_modules/electron/' },
     ),
-    ...Object.entries(layers).flatMap(([folder, ordered]) => layerRules(folder, ordered)),
+    ...Object.entries(layers).flatMap(([folder, folderLayers]) => layerRules(folder, folderLayers)),
     ...foldersWithIndex.map(folder =>
       forbid(
         'import-through-index',

@@ -11,16 +11,16 @@ const readPackages = file => (existsSync(file) ? JSON.parse(readFileSync(file, '
 export function missingPackages(root, platform, arch) {
   const locked = readPackages(join(root, 'package-lock.json'))
   const installed = readPackages(join(root, 'node_modules', '.package-lock.json'))
-  const has = path => path in locked && installed[path]?.version === locked[path].version
-  const hasNative = path => has(path) && existsSync(join(root, path))
+  const isInstalled = path => path in locked && installed[path]?.version === locked[path].version
+  const isOnDisk = path => isInstalled(path) && existsSync(join(root, path))
   return Object.entries(locked)
     .filter(([path, { optional, os, cpu }]) => {
       if (path === '') return false
-      if (!optional) return !has(path)
+      if (!optional) return !isInstalled(path)
       if (!os?.includes(platform) || !cpu?.includes(arch)) return false
       // npm installs either the glibc or the musl build.
       const base = path.replace(/-(gnu|musl)$/, '')
-      return ![base, `${base}-gnu`, `${base}-musl`].some(hasNative)
+      return ![base, `${base}-gnu`, `${base}-musl`].some(isOnDisk)
     })
     .map(([path]) => path.slice('node_modules/'.length))
 }

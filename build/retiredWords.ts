@@ -36,7 +36,7 @@ const retiredWords: ReadonlyMap<string, string> = new Map(
 )
 
 /** Keys of released formats, and names from other projects. */
-const fixedNames: ReadonlySet<string> = new Set([
+const exemptNames: ReadonlySet<string> = new Set([
   'NotInDump',
   'ProtectedContext',
   'exposeInMainWorld',
@@ -50,12 +50,12 @@ const fixedNames: ReadonlySet<string> = new Set([
 const idioms = /[aA]t(Most|Least)|[iI]n(to)?Place|[mM]illi(?!s)/g
 
 /** Matches declared names and camelCase names. Single words elsewhere may be prose. */
-const names = /(?<=\b(?:const|let|function|func|class|interface|type) )\w+|\b[A-Za-z][a-z\d]+[A-Z]\w*/g
+const namePattern = /(?<=\b(?:const|let|function|func|class|interface|type) )\w+|\b[A-Za-z][a-z\d]+[A-Z]\w*/g
 
 /** Returns a message for each retired word in the names on a line of code. */
 export function findRetiredWords(line: string): readonly string[] {
-  return (line.match(names) ?? [])
-    .filter(name => !fixedNames.has(name))
+  return (line.match(namePattern) ?? [])
+    .filter(name => !exemptNames.has(name))
     .flatMap(name => {
       const words = name
         .replace(idioms, '')

@@ -32,7 +32,7 @@ it('reports each missing required file', () => {
     ).toContain(`${path} is missing`)
 })
 
-const key = ['-----BEGIN PRIVATE', 'KEY-----\nMIIEvQIBADANBgkqhkiG9w0BAQEF'].join(' ')
+const privateKey = ['-----BEGIN PRIVATE', 'KEY-----\nMIIEvQIBADANBgkqhkiG9w0BAQEF'].join(' ')
 it.each([
   ['dist/main/index.js.map', 'x', 'is a source map'],
   ['main/index.ts', 'x', 'is a source file'],
@@ -42,7 +42,7 @@ it.each([
   ['dist/.env', 'x', 'is a hidden file'],
   ['dist/main/tool.exe', 'x', 'has an unexpected file type'],
   ['dist/main/a.js', '', 'is empty'],
-  ['dist/main/a.js', key, 'contains a private key'],
+  ['dist/main/a.js', privateKey, 'contains a private key'],
   ['dist/main/a.js', `ghp_${'a1'.repeat(18)}`, 'contains a GitHub token'],
   ['dist/main/a.js', `npm_${'a1'.repeat(18)}`, 'contains an npm token'],
   ['dist/main/a.js', `"eyJ${'a'.repeat(20)}.eyJ${'b'.repeat(20)}.${'c'.repeat(20)}"`, 'contains a JWT'],

@@ -77,7 +77,8 @@ function validateCode({ path, content }: AsarFile, machine: BuildMachine): reado
     .filter(([pattern]) => pattern.test(text))
     .map(([, description]) => `${path} contains ${description}`)
   if (/[#@] ?sourceMappingURL=/.test(text)) errors.push(`${path} references a source map`)
-  for (const folder of machine.folders) if (text.includes(folder)) errors.push(`${path} contains the path ${folder}`)
+  for (const folder of machine.folders)
+    if (text.includes(folder)) errors.push(`${path} contains the path ${folder}`)
   if (path.startsWith('dist/renderer/') || path.startsWith('dist/preload/')) {
     // The Content Security Policy would block these at runtime. Methods named `eval` are allowed.
     if (/(?<!\.)\beval\s*\((?![^()]*\)\s*\{)|\bnew Function\b|\bFunction\s*\(\s*["'`]/.test(text))

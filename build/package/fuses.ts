@@ -27,7 +27,7 @@ export async function readExpectedFuses(overrides: Section): Promise<ReadonlyMap
   )
 }
 
-export async function isDummy(executable: string): Promise<boolean> {
+export async function isDummyExecutable(executable: string): Promise<boolean> {
   // A macOS app is a folder.
   if (executable.endsWith('.app')) return false
   const file = await open(executable)

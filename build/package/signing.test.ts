@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { getMacSigningOptions } from './signing.ts'
 
-const apple = { APPLE_API_KEY: 'k', APPLE_API_KEY_ID: 'i', APPLE_API_ISSUER: 's' }
+const notarizationEnv = { APPLE_API_KEY: 'k', APPLE_API_KEY_ID: 'i', APPLE_API_ISSUER: 's' }
 it.each([
   ['linux', {}, {}, ''],
   ['win32', {}, {}, 'NOT signed'],
@@ -9,7 +9,7 @@ it.each([
   ['darwin', {}, { identity: '-', hardenedRuntime: false, notarize: false }, 'NOT signed'],
   ['darwin', { CSC_LINK: '' }, { identity: '-', hardenedRuntime: false, notarize: false }, 'NOT signed'],
   ['darwin', { CSC_LINK: 'file' }, { notarize: false }, 'NOT notarized'],
-  ['darwin', { CSC_NAME: 'name', ...apple }, { notarize: true }, ''],
+  ['darwin', { CSC_NAME: 'name', ...notarizationEnv }, { notarize: true }, ''],
 ] as const)('on %s with %j, returns %j and warns "%s"', (platform, env, expected, warning) => {
   const warnings: string[] = []
   expect(getMacSigningOptions(platform, env, line => warnings.push(line))).toEqual(expected)

@@ -10,19 +10,20 @@ export function getMacSigningOptions(
   env: Readonly<Record<string, string | undefined>>,
   warn: (line: string) => void,
 ): Readonly<Record<string, string | boolean>> {
-  const has = (name: string): boolean => (env[name] ?? '') !== ''
+  const isSet = (name: string): boolean => (env[name] ?? '') !== ''
   if (platform === 'linux') return {}
   if (platform === 'win32') {
-    if (!has('CSC_LINK') && !has('WIN_CSC_LINK'))
+    if (!isSet('CSC_LINK') && !isSet('WIN_CSC_LINK'))
       warn('The program and its installer are NOT signed: no CSC_LINK or WIN_CSC_LINK.')
     return {}
   }
-  if (!has('CSC_LINK') && !has('CSC_NAME')) {
+  if (!isSet('CSC_LINK') && !isSet('CSC_NAME')) {
     warn('The app is NOT signed (ad hoc signature only) or notarized: no CSC_LINK or CSC_NAME.')
     // The hardened runtime loads only libraries with a matching team ID, and ad hoc signatures have none.
     return { identity: '-', hardenedRuntime: false, notarize: false }
   }
-  if (has('APPLE_API_KEY') && has('APPLE_API_KEY_ID') && has('APPLE_API_ISSUER')) return { notarize: true }
+  if (isSet('APPLE_API_KEY') && isSet('APPLE_API_KEY_ID') && isSet('APPLE_API_ISSUER'))
+    return { notarize: true }
   warn('The app is signed but NOT notarized: no APPLE_API_KEY, APPLE_API_KEY_ID and APPLE_API_ISSUER.')
   return { notarize: false }
 }

@@ -10,13 +10,13 @@ import { stage } from './stage.ts'
  */
 export async function packWithDummyRuntime(
   folder: string,
-  options: { readonly quiet?: boolean; readonly changes?: Section } = {},
+  options: { readonly quiet?: boolean; readonly overrides?: Section } = {},
 ): Promise<RunResult> {
   const app = join(folder, 'app')
   await stage(app)
   const config = join(folder, 'builder.json')
   await writeConfiguration(config, {
-    ...options.changes,
+    ...options.overrides,
     directories: { app, output: folder },
     electronDist: await createDummyRuntime(join(folder, 'dummy-electron')),
   })

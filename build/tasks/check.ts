@@ -87,9 +87,9 @@ function checkWording(): Promise<RunResult> {
 }
 
 function checkNames(): Promise<RunResult> {
-  const quotesOldNames = /^test\/(compat|cases)\/|^build\/retiredWords|\/releasedJson\./
+  const exemptFiles = /^test\/(compat|cases)\/|^build\/retiredWords|\/releasedJson\./
   return scan(
-    name => /\.(ts|tsx|mjs|go)$/.test(name) && !quotesOldNames.test(name),
+    name => /\.(ts|tsx|mjs|go)$/.test(name) && !exemptFiles.test(name),
     (name, lines) =>
       lines.flatMap((line, index) => findRetiredWords(line).map(error => `${name}:${index + 1}: ${error}`)),
   )

@@ -7,7 +7,7 @@ import { bundle } from '../bundle.ts'
 import { electronPackage, ensureElectron } from '../electron.ts'
 import { writeLinuxScripts } from '../package/cli.ts'
 import { writeConfiguration } from '../package/configuration.ts'
-import { findExecutables, isDummy, validateFuses } from '../package/fuses.ts'
+import { findExecutables, isDummyExecutable, validateFuses } from '../package/fuses.ts'
 import { emptySigningVariables, releaseConfiguration } from '../package/release.ts'
 import { stage } from '../package/stage.ts'
 import { packWithDummyRuntime } from '../package/unpacked.ts'
@@ -52,14 +52,14 @@ async function pack(): Promise<number> {
     return 1
   }
   console.error('Packaging with a dummy runtime. The app will not run.')
-  return (await packWithDummyRuntime(releaseDir, { changes: overrides })).code
+  return (await packWithDummyRuntime(releaseDir, { overrides })).code
 }
 
 /** Returns the number of executables with incorrect fuses. */
 async function checkFuses(): Promise<number> {
   let failures = 0
   for (const executable of await findExecutables(releaseDir)) {
-    if (await isDummy(executable)) {
+    if (await isDummyExecutable(executable)) {
       console.error(`Skipping the fuse check: ${executable} is a dummy executable.`)
       continue
     }

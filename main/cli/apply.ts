@@ -5,7 +5,7 @@ import type { Consequence, Plan, PlanStep, Run } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { formatDiff } from './diff.ts'
 import { ExitError, UsageError } from './exit.ts'
-import { sourceCommand } from './flags.ts'
+import { addSourceCommand } from './flags.ts'
 import { printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
 import { printUnmatchedReadOnlyEntries } from './readOnlyNotes.ts'
@@ -18,7 +18,7 @@ interface ApplyOptions extends ManifestOptions {
 }
 
 export function addApply(program: Command): void {
-  withManifestOptions(sourceCommand(program, 'apply'))
+  withManifestOptions(addSourceCommand(program, 'apply'))
     .description('preview manifests, ask for confirmation, and apply them')
     .addOption(
       new Option('--dry-run <mode>', 'use "server" to preview the changes without applying them')

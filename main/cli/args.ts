@@ -1,6 +1,6 @@
 import type { Command, Option } from 'commander'
 import { UsageError } from './exit.ts'
-import { collect, findOption, repeated } from './flags.ts'
+import { appendValue, collect, findOption } from './flags.ts'
 
 /** A flag with its value, or any other argument. */
 interface Argument {
@@ -20,12 +20,12 @@ export function normalizeArgs(program: Command, args: readonly string[]): readon
   const rest = [...args]
   while (rest[0]?.startsWith('-')) shiftArgument(allOptions, rest)
   const command = program.commands.find(candidate => candidate.name() === rest[0])
-  const leading = args.slice(0, args.length - rest.length)
+  const leadingArgs = args.slice(0, args.length - rest.length)
   if (command === undefined) return rest[0] === 'help' ? rest : args
   rest.shift()
   const before: Argument[] = []
-  while (leading.length > 0) {
-    const flag = shiftArgument(command.options, leading)
+  while (leadingArgs.length > 0) {
+    const flag = shiftArgument(command.options, leadingArgs)
     // Joined, so that a flag that takes several values does not swallow the command's arguments.
     before.push(flag.tokens.length > 1 ? { ...flag, tokens: [flag.tokens.join('=')] } : flag)
   }
@@ -64,7 +64,7 @@ function shiftArgument(options: readonly Option[], args: string[]): Argument {
 
 /** Hidden flags and --output are exempt, since repeating them cannot drop any results. */
 function takesOneValue({ required, optional, variadic, parseArg, hidden, long }: Option): boolean {
-  const isList = variadic || (parseArg as unknown) === repeated || (parseArg as unknown) === collect
+  const isList = variadic || (parseArg as unknown) === appendValue || (parseArg as unknown) === collect
   return (required || optional) && !isList && !hidden && long !== '--output'
 }
 
@@ -76,7 +76,7 @@ function valuesOf(option: Option, args: readonly Argument[]): readonly string[] 
  * Commands that use the last value of a repeated flag, as kubectl does. Commands that report a verdict reject
  * repeats.
  */
-const lastValueWins = ['get', 'apply', 'diff', 'explain', 'contexts', 'serve']
+const lastValueCommands = ['get', 'apply', 'diff', 'explain', 'contexts', 'serve']
 
 /** A flag before the command usually comes from a shell alias, so a flag after the command may override it. */
 function checkValues(
@@ -88,7 +88,7 @@ function checkValues(
   const values = after.length > 0 ? after : before
   const last = values.at(-1) ?? ''
   const isList = long === '--namespace' && last.includes(',')
-  const allowsRepeats = lastValueWins.includes(command) && long !== '--kustomize'
+  const allowsRepeats = lastValueCommands.includes(command) && long !== '--kustomize'
   if (isList || (new Set(values).size > 1 && !allowsRepeats))
     throw new UsageError(
       `"${command}" accepts only one ${long}, but got: ${values.join(', ')}. Run the command once for each value.`,

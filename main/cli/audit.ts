@@ -17,7 +17,7 @@ import { sumTotals } from '#shared/policy/audit/tally.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type EngineResults, loadEngineResults } from './auditEngines.ts'
 import { ExitError, UsageError } from './exit.ts'
-import { collect, failOnOption, outputOption, sourceCommand } from './flags.ts'
+import { addSourceCommand, collect, failOnOption, outputOption } from './flags.ts'
 import {
   hasInput,
   type InputObject,
@@ -44,7 +44,7 @@ const severities: readonly Severity[] = ['error', 'warning', 'note']
 const progressIntervalMs = 2000
 
 export function addAudit(program: Command): void {
-  withInputOptions(sourceCommand(program, 'audit'))
+  withInputOptions(addSourceCommand(program, 'audit'))
     .description('evaluate admission policies against existing objects; use -f or -k to test draft policies')
     .option(
       '--policy <name>',
@@ -72,20 +72,21 @@ export function addAudit(program: Command): void {
  */
 async function audit(options: AuditOptions): Promise<void> {
   const draft = hasInput(options) ? await readInputObjects(options) : undefined
-  const { view, engines, text } = await withSource(options, source => run(source, options, draft))
+  const { view, engines, text } = await withSource(options, source => runAudit(source, options, draft))
   console.log(text.trimEnd())
   for (const { message } of view.gaps) console.error(`incomplete: ${oneLine(message)}`)
   const gaps = getEngineGaps(engines?.report)
   for (const gap of gaps) console.error(`incomplete (engines): ${oneLine(gap)}`)
-  const omitted = options.output === 'text' ? [] : describeOmittedFindings(view.totals)
-  for (const message of omitted) console.error(message)
+  const omissions = options.output === 'text' ? [] : describeOmittedFindings(view.totals)
+  for (const message of omissions) console.error(message)
   // The other formats already include the assumptions.
   if (options.output === 'csv')
     for (const assumption of view.assumptions) console.error(`assumption: ${oneLine(assumption)}`)
   const failOnEngines = options.failOnEngines === true && engines !== null
   const totals = failOnEngines ? sumTotals(view.totals, engines.report.totals) : view.totals
   if (reachesSeverity(totals, options.failOn)) throw new ExitError(1)
-  if (view.gaps.length > 0 || omitted.length > 0 || (failOnEngines && gaps.length > 0)) throw new ExitError(3)
+  if (view.gaps.length > 0 || omissions.length > 0 || (failOnEngines && gaps.length > 0))
+    throw new ExitError(3)
 }
 
 /** Serializes one object per line, so that an error's line number identifies the object. */
@@ -108,7 +109,7 @@ function serializeDraft(
   return lines.join('\n--- ')
 }
 
-async function run(
+async function runAudit(
   source: OpenedSource,
   options: AuditOptions,
   draft: readonly InputObject[] | undefined,
@@ -269,10 +270,7 @@ function formatGroup(group: AuditGroup): readonly string[] {
     group.source === undefined ? '' : ` (from ${group.source === 'report' ? 'reports' : 'constraint status'})`
   const namespaceCounts = namespaces
     .slice(0, 5)
-    .map(
-      ({ namespace, count }) =>
-        `${namespace === '' ? '(no namespace)' : namespace} ${count}`,
-    )
+    .map(({ namespace, count }) => `${namespace === '' ? '(no namespace)' : namespace} ${count}`)
   const moreNamespaces = otherNamespaces + Math.max(0, namespaces.length - 5)
   const [first] = examples
   return [

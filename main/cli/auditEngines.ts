@@ -45,13 +45,13 @@ export async function loadEngineResults(
   if (engines === undefined && !hasReports && gaps.length === 0) return null
   const auditFindings = await session.findings()
   const { rows, caps } = filterByScope(mergeResults(auditFindings, [], reported), scope)
-  const evaluated = auditFindings.filter(({ engine }) => engine !== undefined)
+  const localFindings = auditFindings.filter(({ engine }) => engine !== undefined)
   const tally = new AuditTally()
-  const fromReports = rows.filter(({ source }) => source !== undefined)
-  tally.add(fromReports, 0, 0)
-  const findings = [...evaluated, ...tally.findings]
+  const reportedFindings = rows.filter(({ source }) => source !== undefined)
+  tally.add(reportedFindings, 0, 0)
+  const findings = [...localFindings, ...tally.findings]
   const totals = engines === undefined ? tally.totals : sumTotals(engines.totals, tally.totals)
-  tally.add(evaluated, 0, 0)
+  tally.add(localFindings, 0, 0)
   const { groups, others } = tally.groups(maxGroups)
   const report = {
     policies: engines?.policies ?? 0,

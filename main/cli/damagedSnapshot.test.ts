@@ -25,7 +25,7 @@ const items = [
   denyIngress('db'),
 ]
 const json = JSON.stringify({ apiVersion: 'v1', items, kind: 'List' })
-const truncated = json.slice(0, -40)
+const truncatedJson = json.slice(0, -40)
 
 async function run(command: string, files: Record<string, string>, ...args: string[]) {
   for (const [name, text] of Object.entries(files)) await folder.write(`snapshot/${name}`, text)
@@ -46,7 +46,7 @@ describe('network', () => {
 
   const withoutPolicy = stringify({ apiVersion: 'v1', items: items.slice(0, -1) })
   it.each<[string, Record<string, string>]>([
-    ['truncated JSON', { 'all.json': truncated }],
+    ['truncated JSON', { 'all.json': truncatedJson }],
     ['truncated YAML', { 'all.yaml': withoutPolicy }],
     ['a file with a syntax error', { 'all.yaml': `${withoutPolicy}kind: List`, 'db.yaml': 'kind: [' }],
   ])('is incomplete if the denying policy was lost in %s', async (_name, files) => {
@@ -58,7 +58,7 @@ describe('network', () => {
 
 it('health succeeds only if the whole snapshot was read', async () => {
   expect((await run('health pods -A', { 'all.json': json })).code).toBe(0)
-  const { code, stderr } = await run('health pods -A', { 'all.json': truncated })
+  const { code, stderr } = await run('health pods -A', { 'all.json': truncatedJson })
   expect([code, stderr]).toEqual([3, expect.stringContaining('Part of the snapshot could not be read')])
 })
 
@@ -85,7 +85,7 @@ describe.each(['mixed', 'cut.yaml'])('the partly unreadable snapshot %s', name =
 })
 
 it('get succeeds for a named object that loaded', async () => {
-  expect((await run('get pod web -n shop', { 'all.json': truncated })).code).toBe(0)
+  expect((await run('get pod web -n shop', { 'all.json': truncatedJson })).code).toBe(0)
 })
 
 const listWith = (...extra: object[]) =>
@@ -99,7 +99,7 @@ it('who-can is incomplete if a binding may have been lost', async () => {
       roleRef: { kind, name: 'read' },
       subjects: [{ kind: 'User', name }],
     })
-  const complete = listWith(
+  const completeJson = listWith(
     ...['Role', 'ClusterRole'].flatMap(kind => [
       storedObject(rbac, kind, 'read', { rules }),
       binding(kind, 'first'),
@@ -107,11 +107,11 @@ it('who-can is incomplete if a binding may have been lost', async () => {
     binding('Role', 'second'),
   )
   const runWithSnapshot = (text: string) => run('who-can get pods -n shop', { 'all.json': text })
-  expect(await runWithSnapshot(complete)).toMatchObject({
+  expect(await runWithSnapshot(completeJson)).toMatchObject({
     code: 0,
     stdout: expect.stringContaining('second'),
   })
-  expect(await runWithSnapshot(complete.slice(0, -40))).toMatchObject({
+  expect(await runWithSnapshot(completeJson.slice(0, -40))).toMatchObject({
     code: 3,
     stdout: expect.stringContaining('first'),
   })
@@ -124,7 +124,7 @@ it('trace does not allow a request if the binding of the denying policy was lost
     storedObject(admission, 'ValidatingAdmissionPolicyBinding', name, {
       spec: { policyName: 'deny-all', validationActions: [action] },
     })
-  const complete = listWith(
+  const completeJson = listWith(
     storedObject(admission, 'ValidatingAdmissionPolicy', 'deny-all', {
       spec: { matchConstraints: { resourceRules: [rule] }, validations: [{ expression: 'false' }] },
     }),
@@ -134,15 +134,15 @@ it('trace does not allow a request if the binding of the denying policy was lost
   const manifest = await folder.write('new.json', JSON.stringify(storedObject('v1', 'ConfigMap', 'new')))
   const runWithSnapshot = (text: string, ...flags: string[]) =>
     run('trace -f', { 'all.json': text }, manifest, ...flags)
-  expect(await runWithSnapshot(complete, '--assume-complete')).toMatchObject({
+  expect(await runWithSnapshot(completeJson, '--assume-complete')).toMatchObject({
     code: 1,
     stdout: expect.stringContaining('deny-all'),
   })
-  expect(await runWithSnapshot(complete.slice(0, -40), '--assume-complete')).toMatchObject({
+  expect(await runWithSnapshot(completeJson.slice(0, -40), '--assume-complete')).toMatchObject({
     code: 2,
     stdout: '',
   })
-  expect(await runWithSnapshot(complete.slice(0, -40))).toMatchObject({
+  expect(await runWithSnapshot(completeJson.slice(0, -40))).toMatchObject({
     code: 3,
     stdout: expect.stringContaining('Part of the snapshot could not be read'),
   })

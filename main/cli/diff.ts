@@ -3,7 +3,7 @@ import type { FileStep } from '#main/features/writes/text/filePlan.ts'
 import { printYaml, unifiedDiff, withoutServerMetadata } from '#shared/diff/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { ExitError, UsageError } from './exit.ts'
-import { sourceCommand } from './flags.ts'
+import { addSourceCommand } from './flags.ts'
 import { printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
 import { oneLine } from './terminal.ts'
@@ -12,7 +12,7 @@ import { oneLine } from './terminal.ts'
 const exitCodes = { same: 0, different: 1, failed: 2 } as const
 
 export function addDiff(program: Command): void {
-  withManifestOptions(sourceCommand(program, 'diff'))
+  withManifestOptions(addSourceCommand(program, 'diff'))
     .description('show what applying manifests would change, using a server-side dry run')
     .addHelpText('after', '\nExit codes: 0 no differences, 1 differences found, 2 error.')
     .action(async (options: ManifestOptions) => {

@@ -3,7 +3,7 @@ import type { SchemaField, SchemaFieldDetails } from '#shared/ipc/index.ts'
 import { type GroupVersionKind, parseApiVersion, visibleText } from '#shared/kube/index.ts'
 import { UsageError } from './exit.ts'
 import { formatSchema } from './explainText.ts'
-import { sourceCommand } from './flags.ts'
+import { addSourceCommand } from './flags.ts'
 import { findKind } from './kinds.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 
@@ -13,7 +13,7 @@ interface ExplainOptions extends SourceOptions {
 }
 
 export function addExplain(program: Command): void {
-  sourceCommand(program, 'explain')
+  addSourceCommand(program, 'explain')
     .description('show the schema of a resource type or field')
     .argument('<kind.path>', 'resource type and optional field path, such as deployments.spec.strategy')
     .option('--api-version <version>', 'API version, such as apps/v1 (default: the preferred version)')
@@ -65,9 +65,9 @@ function parseTarget(
   }
 }
 
-function tryOrNull<T>(find: () => T): T | null {
+function tryOrNull<T>(action: () => T): T | null {
   try {
-    return find()
+    return action()
   } catch {
     return null
   }
@@ -83,18 +83,18 @@ async function collectFields(
   node: SchemaFieldDetails,
 ): Promise<readonly { readonly depth: number; readonly field: SchemaField }[]> {
   const collected: { depth: number; field: SchemaField }[] = []
-  const add = async (fields: readonly SchemaField[], depth: number): Promise<void> => {
+  const visit = async (fields: readonly SchemaField[], depth: number): Promise<void> => {
     for (const field of fields) {
       if (collected.length >= maxFields) return
       collected.push({ depth, field })
       if (!field.hasFields || field.isRecursive) continue
-      const inner = await source.engine.handlers['explorer.fields'](
+      const child = await source.engine.handlers['explorer.fields'](
         { context: source.entry.id, group, version, kind, path: [...field.path] },
         source.signal,
       )
-      await add(inner.fields, depth + 1)
+      await visit(child.fields, depth + 1)
     }
   }
-  await add(node.fields, 0)
+  await visit(node.fields, 0)
   return collected
 }

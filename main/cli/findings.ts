@@ -11,7 +11,7 @@ import {
 import type { FindingsView } from '#shared/ipc/index.ts'
 import { formatFindingsJson, formatFindingsSarif, getFindingsGaps } from '#shared/policy/findings/export.ts'
 import { ExitError } from './exit.ts'
-import { failOnOption, outputOption, sourceCommand } from './flags.ts'
+import { addSourceCommand, failOnOption, outputOption } from './flags.ts'
 import { includedChecks } from './includedFindings.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { waitForSettled } from './settled.ts'
@@ -28,7 +28,7 @@ interface FindingsOptions extends SourceOptions {
 }
 
 export function addFindings(program: Command): void {
-  sourceCommand(program, 'findings')
+  addSourceCommand(program, 'findings')
     .description('report problems and risks in the admission configuration')
     .addOption(failOnOption(severities))
     .option('--fail-on-engines', 'count Kyverno and Gatekeeper findings toward the exit code')
@@ -51,8 +51,8 @@ async function printFindings(options: FindingsOptions): Promise<void> {
   const engineGaps = options.failOnEngines ? (view.engineGaps ?? []) : []
   const gaps = [...getFindingsGaps(view).map(({ message }) => message), ...engineGaps]
   for (const message of gaps) console.error(`incomplete: ${oneLine(message)}`)
-  const relevant = view.findings.filter(item => options.failOnEngines || !isEngineFinding(item))
-  if (reachesSeverity(relevant, options.failOn)) throw new ExitError(1)
+  const countedFindings = view.findings.filter(item => options.failOnEngines || !isEngineFinding(item))
+  if (reachesSeverity(countedFindings, options.failOn)) throw new ExitError(1)
   if (gaps.length > 0) throw new ExitError(3)
 }
 
@@ -74,7 +74,7 @@ async function loadFindings(source: OpenedSource, options: FindingsOptions): Pro
 }
 
 /**
- * Waits until the admission configuration has loaded and all sample requests (`trials`) have been evaluated.
+ * Waits until the admission configuration has loaded and all sample requests have been evaluated.
  */
 function waitForFindings(
   { engine, entry, signal }: OpenedSource,
@@ -88,8 +88,8 @@ function waitForFindings(
   return waitForSettled(notify => engine.handlers['admission.findings'](params, notify), isSettled, signal)
 }
 
-function isSettled({ loading, trials }: FindingsView): boolean {
-  return loading === 0 && trials.done === trials.total
+function isSettled({ pendingCount, sampleRuns }: FindingsView): boolean {
+  return pendingCount === 0 && sampleRuns.done === sampleRuns.total
 }
 
 function formatFindingsText(view: FindingsView): string {

@@ -9,7 +9,7 @@ export interface GlobalOptions {
 }
 
 /** Parser for a repeatable flag. */
-export function repeated(value: string, previous: readonly string[] = []): readonly string[] {
+export function appendValue(value: string, previous: readonly string[] = []): readonly string[] {
   return [...previous, value]
 }
 
@@ -24,7 +24,7 @@ function globalFlags(): readonly Option[] {
     new Option('--context <name>', 'context to use (default: the current context)'),
     new Option('-n, --namespace <namespace>', 'namespace to use'),
     new Option('--as <user>', 'user to impersonate'),
-    new Option('--as-group <group>', 'group to impersonate (repeatable)').argParser(repeated),
+    new Option('--as-group <group>', 'group to impersonate (repeatable)').argParser(appendValue),
     new Option('--as-uid <uid>', 'UID to impersonate'),
   ]
 }
@@ -80,7 +80,7 @@ export function findOption(options: readonly Option[], name: string | undefined)
 export const assumeCompleteHelp = 'with --snapshot, treat the files as the whole cluster'
 
 /** Adds a command that reads one cluster or snapshot. */
-export function sourceCommand(program: Command, name: string): Command {
+export function addSourceCommand(program: Command, name: string): Command {
   return program
     .command(name)
     .option('--snapshot <path...>', 'read a snapshot (files, folders or archives) instead of a cluster', [])

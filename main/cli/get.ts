@@ -5,7 +5,7 @@ import { mapConcurrent } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import { JsonPathError } from '#shared/printing/jsonPath.ts'
 import { createExitSignal, ExitError, UsageError } from './exit.ts'
-import { collect, contextsOption, repeated } from './flags.ts'
+import { appendValue, collect, contextsOption } from './flags.ts'
 import { findKinds } from './kinds.ts'
 import { getResponseFormat, outputFormats, parseOutput, parsePath } from './output.ts'
 import { chooseContexts } from './ready.ts'
@@ -30,7 +30,7 @@ export function addGet(program: Command): void {
     .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', collect)
     .option('-A, --all-namespaces', 'list across all namespaces')
     .addOption(contextsOption())
-    .option('--snapshot <path>', 'read a snapshot instead of a cluster (repeatable)', repeated)
+    .option('--snapshot <path>', 'read a snapshot instead of a cluster (repeatable)', appendValue)
     .option('-l, --selector <selector>', 'label selector')
     .option('--field-selector <selector>', 'field selector')
     .addOption(
@@ -80,9 +80,9 @@ async function run(
   const { context = [], snapshot = [] } = options
   // Reject an unknown context before connecting to any of them.
   if (context.length > 0) chooseContexts(engine.kubeconfig.list.get(), context)
-  const choices = context.length === 0 ? [{}] : context.map(name => ({ context: name }))
+  const contextOptions = context.length === 0 ? [{}] : context.map(name => ({ context: name }))
   const sources = await Promise.all(
-    choices.map(choice => openSource(engine, { snapshot, ...choice }, signal)),
+    contextOptions.map(option => openSource(engine, { snapshot, ...option }, signal)),
   )
   if (options.impersonate && sources.some(({ entry }) => entry.origin !== 'kubeconfig'))
     throw new UsageError('Impersonation requires a kubeconfig context.')

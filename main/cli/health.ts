@@ -5,7 +5,7 @@ import { isAppError, isNotInSnapshot } from '#shared/errors/index.ts'
 import { canHaveHealth, healthOf } from '#shared/kinds/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import { ExitError, UsageError } from './exit.ts'
-import { collect, outputOption, sourceCommand } from './flags.ts'
+import { addSourceCommand, collect, outputOption } from './flags.ts'
 import {
   formatHealthJson,
   formatHealthText,
@@ -32,7 +32,7 @@ interface HealthOptions extends SourceOptions, InputOptions {
 const maxParallelReads = 8
 
 export function addHealth(program: Command): void {
-  withInputOptions(sourceCommand(program, 'health'))
+  withInputOptions(addSourceCommand(program, 'health'))
     .description('show the health of objects, unhealthy ones first')
     .argument(
       '[kind]',
@@ -81,12 +81,12 @@ function toHealthItem(object: KubeObject): HealthItem {
 async function checkInput(selections: readonly Selection[], options: HealthOptions): Promise<HealthReport> {
   if (selections.length > 0 || options.snapshot.length > 0 || options.selector)
     throw new UsageError('-f and -k cannot be combined with a resource type, -l or --snapshot.')
-  const builtIn = getBuiltInResources()
+  const builtInResources = getBuiltInResources()
   const items = (await readInputObjects(options)).map(input => {
     const error = validateObjectType(
       textAt(input.object, 'apiVersion'),
       textAt(input.object, 'kind'),
-      builtIn,
+      builtInResources,
     )
     if (error !== null) throw inputError(input, error.message, error.field)
     return toHealthItem(input.object as KubeObject)
@@ -109,7 +109,7 @@ async function checkCluster(
         )
   const reports = await mapConcurrent(targets, maxParallelReads, target => checkTarget(target, source.signal))
   const includesAllKinds = selections.length === 0 || selections.some(({ type }) => type === 'all')
-  const undiscovered = (includesAllKinds ? source.api.discovery.get().failures : []).map(
+  const skippedGroups = (includesAllKinds ? source.api.discovery.get().failures : []).map(
     ({ groupVersion, error }) => ({ resource: groupVersion, namespace: '', error, isMissing: false }),
   )
   const skippedTargets = reports.flatMap(({ skipped }) => skipped)
@@ -118,7 +118,7 @@ async function checkCluster(
     skippedTargets.push({ resource: 'some objects', namespace: '', error: snapshotError, isMissing: false })
   return {
     items: reports.flatMap(({ items }) => items),
-    skipped: [...skippedTargets, ...undiscovered],
+    skipped: [...skippedTargets, ...skippedGroups],
     namespaces: [...new Set(targets.map(({ namespace }) => namespace))],
   }
 }
@@ -146,9 +146,9 @@ function resolveTargets(
   source: OpenedSource,
   resource: ResourceInfo,
   names: readonly string[],
-  { namespace: requested = [], allNamespaces, selector = '' }: HealthOptions,
+  { namespace: namespaceFlags = [], allNamespaces, selector = '' }: HealthOptions,
 ): readonly GetTarget[] {
-  const namespaces = requested.length > 0 ? [...new Set(requested)] : [defaultNamespace(source, '')]
+  const namespaces = namespaceFlags.length > 0 ? [...new Set(namespaceFlags)] : [defaultNamespace(source, '')]
   const scope = { namespaces, allNamespaces, names, labelSelector: selector, fieldSelector: '' }
   return expandTargets({ ...scope, entry: source.entry, api: source.api, resource }, 'check')
 }

@@ -27,10 +27,10 @@ export interface HealthReport {
   }[]
 }
 
-const worstFirst = ['degraded', 'unknown', 'progressing', 'suspended', 'healthy', 'none'] as const
+const stateOrder = ['degraded', 'unknown', 'progressing', 'suspended', 'healthy', 'none'] as const
 const maxMessageLength = 120
 
-const stateOf = ({ health }: HealthItem): (typeof worstFirst)[number] => health.state ?? 'none'
+const stateOf = ({ health }: HealthItem): (typeof stateOrder)[number] => health.state ?? 'none'
 
 export function formatHealthJson({ items, skipped }: HealthReport): string {
   const json = {
@@ -59,12 +59,12 @@ export function formatHealthJson({ items, skipped }: HealthReport): string {
 export function formatHealthText({ items, skipped }: HealthReport, showAll: boolean): string {
   if (items.length === 0) return skipped.length === 0 ? 'No objects found.' : 'No objects were checked.'
   const groups = Map.groupBy(items, stateOf)
-  const counts = worstFirst.flatMap(state => {
+  const counts = stateOrder.flatMap(state => {
     const count = groups.get(state)?.length.toLocaleString('en')
     return count === undefined ? [] : [`${count} ${state === 'none' ? 'without health' : state}`]
   })
   const summary = `${pluralize(items.length, 'object')}${skipped.length > 0 ? ' (incomplete)' : ''}: ${counts.join(', ')}`
-  const visibleItems = worstFirst
+  const visibleItems = stateOrder
     .filter(state => showAll || (state !== 'healthy' && state !== 'none'))
     .flatMap(state => groups.get(state) ?? [])
   if (visibleItems.length === 0) return summary

@@ -17,7 +17,7 @@ interface Result {
   readonly expected: string
   readonly actual: string | null
   /** The state computed by the generic rules alone, using an unknown API group. */
-  readonly general: string | null
+  readonly genericState: string | null
 }
 
 /** One case has a duplicate key, which Gatehouse rejects. It gets no state and counts as a disagreement. */
@@ -42,7 +42,7 @@ function runSuite(): readonly Result[] {
           group: dirname(dirname(file)),
           expected: textAt(entry, 'healthStatus', 'status').toLowerCase().replace('missing', 'unknown'),
           actual: healthOf(object).state,
-          general: healthOf({ ...object, apiVersion: 'unseen.example.com/v1' }).state,
+          genericState: healthOf({ ...object, apiVersion: 'unseen.example.com/v1' }).state,
         }
       }),
     )
@@ -53,13 +53,13 @@ function percent(results: readonly Result[], predicate: (result: Result) => bool
 }
 
 function computeScores(results: readonly Result[]) {
-  const expecting = (state: string) => results.filter(({ expected }) => expected === state)
+  const filterByExpected = (state: string) => results.filter(({ expected }) => expected === state)
   return {
-    general: percent(results, ({ general, expected }) => general === expected),
-    overrides: percent(results, ({ actual, expected }) => actual === expected),
-    missed: percent(expecting('degraded'), ({ actual }) => actual === 'healthy'),
-    falseAlarms: percent(
-      expecting('healthy'),
+    genericAgreement: percent(results, ({ genericState, expected }) => genericState === expected),
+    agreement: percent(results, ({ actual, expected }) => actual === expected),
+    missRate: percent(filterByExpected('degraded'), ({ actual }) => actual === 'healthy'),
+    falseAlarmRate: percent(
+      filterByExpected('healthy'),
       ({ actual }) => actual === 'progressing' || actual === 'degraded',
     ),
   }
@@ -70,10 +70,10 @@ test.skipIf(!existsSync(archive))(
   () => {
     const results = runSuite()
     const totals = computeScores(results)
-    console.log(`figure health.general-agreement ${totals.general.toFixed(1)} % must 60`)
-    console.log(`figure health.agreement ${totals.overrides.toFixed(1)} % must 75`)
-    console.log(`figure health.degraded-shown-healthy ${totals.missed.toFixed(1)} % must 4`)
-    console.log(`figure health.healthy-shown-unhealthy ${totals.falseAlarms.toFixed(1)} % must 8`)
+    console.log(`figure health.general-agreement ${totals.genericAgreement.toFixed(1)} % must 60`)
+    console.log(`figure health.agreement ${totals.agreement.toFixed(1)} % must 75`)
+    console.log(`figure health.degraded-shown-healthy ${totals.missRate.toFixed(1)} % must 4`)
+    console.log(`figure health.healthy-shown-unhealthy ${totals.falseAlarmRate.toFixed(1)} % must 8`)
     // Splits the cases into two stable halves by API group, and scores each half separately.
     const halves = Map.groupBy(
       results,
@@ -86,10 +86,10 @@ test.skipIf(!existsSync(archive))(
       console.log(`Half ${half + 1} (${part.length} cases): ${scores.join(', ')}`)
     }
     expect(results).toHaveLength(808)
-    expect(totals.general).toBeGreaterThanOrEqual(60)
-    expect(totals.overrides).toBeGreaterThanOrEqual(75)
-    expect(totals.missed).toBeLessThanOrEqual(4)
-    expect(totals.falseAlarms).toBeLessThanOrEqual(8)
+    expect(totals.genericAgreement).toBeGreaterThanOrEqual(60)
+    expect(totals.agreement).toBeGreaterThanOrEqual(75)
+    expect(totals.missRate).toBeLessThanOrEqual(4)
+    expect(totals.falseAlarmRate).toBeLessThanOrEqual(8)
   },
   60_000,
 )

@@ -37,8 +37,8 @@ function formatImpact(impact: Impact): readonly string[] {
   const lines = impact.effects.flatMap(formatEffect)
   const [gap, ...otherGaps] = impact.gaps
   if (gap !== undefined) {
-    const more = otherGaps.length > 0 ? ` (and ${pluralize(otherGaps.length, 'more reason')})` : ''
-    lines.push(`note: The impact check is incomplete. ${gap}${more}`)
+    const suffix = otherGaps.length > 0 ? ` (and ${pluralize(otherGaps.length, 'more reason')})` : ''
+    lines.push(`note: The impact check is incomplete. ${gap}${suffix}`)
   }
   if (!isSettled(impact))
     lines.push(`note: The impact check timed out after ${timeoutMs / 1000} s. Effects may be missing.`)
@@ -47,6 +47,10 @@ function formatImpact(impact: Impact): readonly string[] {
 
 function formatEffect({ severity, headline, causes, omittedCauses }: ImpactEffect): readonly string[] {
   const causeLines = causes.slice(0, maxCauses).map(({ source, message }) => `  ${source}: ${message}`)
-  const more = causes.length + omittedCauses - causeLines.length
-  return [`${levels[severity]}: ${headline}`, ...causeLines, ...(more > 0 ? [`  and ${more} more`] : [])]
+  const omitted = causes.length + omittedCauses - causeLines.length
+  return [
+    `${levels[severity]}: ${headline}`,
+    ...causeLines,
+    ...(omitted > 0 ? [`  and ${omitted} more`] : []),
+  ]
 }

@@ -10,7 +10,7 @@ import { type LocatedObject, readObjects } from '#shared/manifest/objects.ts'
 import { findPathPosition } from '#shared/manifest/pathRange.ts'
 import { findOversized } from '#shared/manifest/syntax/stream.ts'
 import { UsageError } from './exit.ts'
-import { repeated } from './flags.ts'
+import { appendValue } from './flags.ts'
 import { buildKustomization } from './kustomize.ts'
 
 export interface InputOptions {
@@ -32,7 +32,7 @@ export function withInputOptions(command: Command): Command {
     .option(
       '-f, --filename <path>',
       'YAML or JSON file, folder, or - for standard input (repeatable)',
-      repeated,
+      appendValue,
     )
     .option('-R, --recursive', 'read folders given with -f recursively', false)
     .option(
@@ -113,12 +113,12 @@ function getBuildHint({ file, text }: ManifestFile): string | undefined {
 export async function readInputObjects(options: InputOptions): Promise<readonly InputObject[]> {
   const files = await readInputFiles(options)
   // Counted again here, because aliases add nodes when they are expanded.
-  let nodes = 0
+  let nodeCount = 0
   const objects = files.flatMap(source => {
     const parsed = readObjects(source.text)
     if (!parsed.ok) throw new UsageError(formatFileError({ ...parsed, file: source.file }))
-    nodes += parsed.nodeCount
-    if (nodes > manifestLimits.nodes) throw new UsageError(new LimitError('nodes').message)
+    nodeCount += parsed.nodeCount
+    if (nodeCount > manifestLimits.nodes) throw new UsageError(new LimitError('nodes').message)
     return parsed.objects.map(object => ({ ...object, source }))
   })
   if (objects.length === 0)

@@ -76,9 +76,9 @@ function printProblems(step: FilesPlan['steps'][number]): void {
   const withLocation = (message: string): string =>
     hangingIndent(formatFileError({ ...step, message: `${title}: ${message}` }))
   for (const warning of warnings) console.error(`warning: ${withLocation(warning)}`)
-  if (pods !== undefined && pods.outlook !== 'allowed') {
-    const level = pods.outlook === 'unknown' ? 'note' : 'warning'
-    console.error(`${level}: ${withLocation(`${podResults[pods.outlook].sentence} ${pods.cause}`)}`)
+  if (pods !== undefined && pods.outcome !== 'allowed') {
+    const level = pods.outcome === 'unknown' ? 'note' : 'warning'
+    console.error(`${level}: ${withLocation(`${podResults[pods.outcome].sentence} ${pods.cause}`)}`)
   }
   if (problem === undefined) return
   const hasConflicts = problem.kind === 'conflict' && conflicts.length > 0

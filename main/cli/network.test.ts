@@ -26,7 +26,7 @@ spec:
   ingress: [{from: [{podSelector: {matchLabels: {app: web}}}], ports: [{port: 5432}]}]`,
 ]
 
-function network(flags: string, extra: readonly string[] = [], command = 'network') {
+function runOnSnapshot(flags: string, extra: readonly string[] = [], command = 'network') {
   const file = join(mkdtempSync(join(home, 'case-')), 'cluster.yaml')
   writeFileSync(file, [...manifests, ...extra].join('\n---'))
   return runCli([command, '--snapshot', file, ...flags.split(' ')], { home })
@@ -35,7 +35,7 @@ function network(flags: string, extra: readonly string[] = [], command = 'networ
 const connectionFlags = '--from shop/deploy/web --to shop/Deployment/db --port'
 
 it('lists the allowed connections as JSON', async () => {
-  const { code, stdout } = await network('--assume-complete --to db -o json')
+  const { code, stdout } = await runOnSnapshot('--assume-complete --to db -o json')
   const ref = (name: string) => ({ apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name })
   expect(code).toBe(0)
   expect(JSON.parse(stdout)).toMatchObject({
@@ -47,7 +47,7 @@ it('lists the allowed connections as JSON', async () => {
 it('explains one connection, and exits with 0, 1 or 2', async () => {
   const results = []
   for (const port of ['5432', '5432/UDP', '70000'])
-    results.push(await network(`--assume-complete ${connectionFlags} ${port}`))
+    results.push(await runOnSnapshot(`--assume-complete ${connectionFlags} ${port}`))
   expect(results.map(({ code }) => code)).toEqual([0, 1, 2])
   expect(results[0]?.stdout).toContain('TCP 5432: allowed by shop/NetworkPolicy/db spec.ingress[0]')
   expect(results[1]?.stdout).toContain('no rule allows it in shop/NetworkPolicy/db')
@@ -56,14 +56,17 @@ it('explains one connection, and exits with 0, 1 or 2', async () => {
 it('is incomplete if the snapshot may lack policies, or has policies that are not evaluated', async () => {
   const cilium =
     '\napiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: {name: l7, namespace: shop}\nspec: {}'
-  const partial = await network(`${connectionFlags} 5432`)
-  const plugin = await network(`--assume-complete ${connectionFlags} 5432`, [cilium])
-  expect(partial).toMatchObject({ code: 3, stderr: expect.stringContaining('every NetworkPolicy') })
-  expect(plugin).toMatchObject({
+  const partialSnapshotResult = await runOnSnapshot(`${connectionFlags} 5432`)
+  const ciliumResult = await runOnSnapshot(`--assume-complete ${connectionFlags} 5432`, [cilium])
+  expect(partialSnapshotResult).toMatchObject({
+    code: 3,
+    stderr: expect.stringContaining('every NetworkPolicy'),
+  })
+  expect(ciliumResult).toMatchObject({
     code: 3,
     stderr: expect.stringContaining('CiliumNetworkPolicy (cilium.io) shop/l7'),
   })
-  expect(plugin.stdout).toMatch(/^Incomplete\./)
+  expect(ciliumResult.stdout).toMatch(/^Incomplete\./)
 })
 
 it('adds access and network checks to findings only with --include', async () => {
@@ -77,7 +80,7 @@ roleRef: {kind: ClusterRole, name: missing}
 subjects: [{kind: User, name: 'system:anonymous'}]`,
   ]
   const findings = (flags: string) =>
-    network(`--assume-complete --fail-on low -o json${flags}`, extra, 'findings')
+    runOnSnapshot(`--assume-complete --fail-on low -o json${flags}`, extra, 'findings')
   const byDefault = await findings('')
   const withInclude = await findings(' --include access network')
   expect([byDefault.code, withInclude.code]).toEqual([0, 1])

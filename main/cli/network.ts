@@ -6,7 +6,7 @@ import { formatPorts } from '#shared/network/ports.ts'
 import { describeDecision, type ReachabilityResult } from '#shared/network/reachability.ts'
 import { refId } from '#shared/network/refs.ts'
 import { ExitError } from './exit.ts'
-import { outputOption, sourceCommand } from './flags.ts'
+import { addSourceCommand, outputOption } from './flags.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { waitForSettled } from './settled.ts'
 import { oneLine } from './terminal.ts'
@@ -21,7 +21,7 @@ interface NetworkOptions extends SourceOptions {
 }
 
 export function addNetwork(program: Command): void {
-  sourceCommand(program, 'network')
+  addSourceCommand(program, 'network')
     .description('list the connections that network policies allow, or explain one')
     .option('--from <peer>', 'source: NAMESPACE/KIND/NAME of a workload, an address or a CIDR block')
     .option(
@@ -46,7 +46,7 @@ async function printNetwork(
   const { port = '' } = options
   const [from = '', to = ''] = [options.from, options.to].map(peer => expandKind(peer ?? '', api))
   const namespace = options.allNamespaces ? '' : (options.namespace ?? '')
-  await visitNamespaces(
+  await watchNamespaces(
     api,
     [namespace, ...[from, to].map(peer => /^([a-z\d-]+)\//.exec(peer)?.[1] ?? '')],
     signal,
@@ -113,15 +113,15 @@ async function printNetwork(
  * Lists Pods once in each namespace so that it gets watched. Without cluster-wide access, only namespaces
  * that have been read are watched.
  */
-async function visitNamespaces(
+async function watchNamespaces(
   api: OpenedSource['api'],
   names: readonly string[],
   signal: AbortSignal,
 ): Promise<void> {
   const pods = { group: '', version: 'v1', resource: 'pods' }
-  const known = api.session.knownNamespaces()
-  const unknown = [...new Set(names)].filter(name => name !== '' && !known.includes(name))
-  await Promise.allSettled(unknown.map(namespace => api.list(pods, { namespace, limit: 1, signal })))
+  const watchedNames = api.session.knownNamespaces()
+  const newNames = [...new Set(names)].filter(name => name !== '' && !watchedNames.includes(name))
+  await Promise.allSettled(newNames.map(namespace => api.list(pods, { namespace, limit: 1, signal })))
 }
 
 /** Expands the kind in `NAMESPACE/KIND/NAME` from a short or plural name. */

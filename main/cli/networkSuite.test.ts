@@ -18,7 +18,7 @@ const archive = join(sharedFolder, 'suites/netpol-analyzer.tar.gz')
 /** The name of a workload, or a range of addresses. */
 type Endpoint = string | readonly bigint[]
 
-function load(folder: string) {
+function loadModel(folder: string) {
   const objects = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter(file => /\.(ya?ml|json)$/.test(file))
     .flatMap(file => {
@@ -54,11 +54,11 @@ function normalize(entries: { from: Endpoint; to: Endpoint; ports: string }[]) {
 }
 
 function parseExpected(text: string) {
-  const peer = (name: string): Endpoint => {
+  const parsePeer = (name: string): Endpoint => {
     const [, first, last = ''] = /^([\d.]+)-([\d.]+)\[External]$/.exec(name) ?? []
     return first === undefined ? name : [parseBlock(first)?.[0] ?? 0n, parseBlock(last)?.[1] ?? 0n]
   }
-  const ports = (list: string) => {
+  const normalizePorts = (list: string) => {
     let protocol = ''
     return list === 'All Connections'
       ? 'all'
@@ -74,15 +74,15 @@ function parseExpected(text: string) {
   }
   return normalize(
     [...text.matchAll(/^([^{\s]\S*) => (\S+) : (.+?)\s*$/gm)].map(([, from = '', to = '', list = '']) => ({
-      from: peer(from),
-      to: peer(to),
-      ports: ports(list),
+      from: parsePeer(from),
+      to: parsePeer(to),
+      ports: normalizePorts(list),
     })),
   )
 }
 
 function computeActual(model: NetworkModel) {
-  const peer = (ref: PeerRef): Endpoint =>
+  const toEndpoint = (ref: PeerRef): Endpoint =>
     'cidr' in ref ? (parseBlock(ref.cidr) ?? []) : `${ref.namespace}/${ref.name}[${ref.kind}]`
   return normalize(
     [...listConnections(model)]
@@ -91,8 +91,8 @@ function computeActual(model: NetworkModel) {
           ports.length > 0 && ![from, to].some(ref => 'cidr' in ref && ref.cidr.includes(':')),
       )
       .map(({ from, to, ports }) => ({
-        from: peer(from),
-        to: peer(to),
+        from: toEndpoint(from),
+        to: toEndpoint(to),
         ports:
           ports === 'all'
             ? ports
@@ -111,9 +111,9 @@ test.skipIf(!existsSync(archive))(
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
     execFileSync('tar', ['-xzf', archive, '-C', folder])
     const root = join(folder, 'netpol-analyzer')
-    let passed = 0
+    let passedCount = 0
     for (const scenario of readdirSync(join(root, 'tests'))) {
-      const model = load(join(root, 'tests', scenario))
+      const model = loadModel(join(root, 'tests', scenario))
       if (/^(nad|c?udn)_/.test(scenario)) {
         expect.soft(model.unevaluated, scenario).not.toEqual([])
         continue
@@ -131,10 +131,10 @@ test.skipIf(!existsSync(archive))(
           scenario,
         )
         .toEqual({ missing: [], extra: [] })
-      if (actual.join() === expected.join()) passed++
+      if (actual.join() === expected.join()) passedCount++
     }
-    console.log(`figure network.suite ${passed}/74 scenarios must all`)
-    expect(passed).toBe(74)
+    console.log(`figure network.suite ${passedCount}/74 scenarios must all`)
+    expect(passedCount).toBe(74)
   },
   120_000,
 )

@@ -1,7 +1,7 @@
 import type { ApiResponse } from '#main/cluster/session/index.ts'
 
 /** The API server writes the list metadata before the items. */
-const leadingToken = /^[^[]*"continue":"([\w=+/-]+)"/
+const continuePattern = /^[^[]*"continue":"([\w=+/-]+)"/
 
 /** Reads the pages of one list. Requests the next page early, so that the server and the parser work in parallel. */
 export class PageReader {
@@ -27,8 +27,8 @@ export class PageReader {
     return { text: Buffer.concat(chunks).toString('utf8'), warnings }
   }
 
-  #prefetch(start: Uint8Array): void {
-    const token = leadingToken.exec(Buffer.from(start.subarray(0, 4096)).toString('latin1'))?.[1]
+  #prefetch(firstChunk: Uint8Array): void {
+    const token = continuePattern.exec(Buffer.from(firstChunk.subarray(0, 4096)).toString('latin1'))?.[1]
     if (token === undefined) return
     const response = this.#request(token)
     // `read` reports the failure if the page is needed.

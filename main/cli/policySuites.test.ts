@@ -14,7 +14,7 @@ const archiveOf = (name: string): string => join(sharedFolder, `suites/${name}.t
 async function runArchive(
   name: string,
   env = process.env,
-  malformed: readonly string[] = [],
+  expectedErrors: readonly string[] = [],
 ): Promise<readonly TestResult[]> {
   const folder = mkdtempSync(join(tmpdir(), 'policy-suite-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
@@ -22,7 +22,7 @@ async function runArchive(
   const root = join(folder, name)
   const { results, errors } = await runSuites(findSuites([root]), new Opa({ configuredPath: () => '', env }))
   expect(errors.map(({ file, message }) => `${relative(root, file).split(sep)[1]}: ${message}`)).toEqual(
-    malformed,
+    expectedErrors,
   )
   return results.map(result => ({
     ...result,

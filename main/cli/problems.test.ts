@@ -8,13 +8,13 @@ const runCli = warmCli()
 const home = mkdtempSync(join(tmpdir(), 'gatehouse-problems-'))
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 
-const problems = (file: string, ...flags: string[]) =>
+const runProblems = (file: string, ...flags: string[]) =>
   runCli(['problems', '--snapshot', join(import.meta.dirname, '../../test/cases/window', file), ...flags], {
     home,
   })
 
 it('lists a bad image and everything that it blocks as one problem', async () => {
-  const { code, stdout } = await problems('adapter-outage.yaml', '--assume-complete', '-o=json')
+  const { code, stdout } = await runProblems('adapter-outage.yaml', '--assume-complete', '-o=json')
   const kinds = (...names: string[]) => names.map(kind => ({ kind }))
   expect(code).toBe(1)
   expect(JSON.parse(stdout).problems).toMatchObject([
@@ -33,5 +33,5 @@ it.each([
   [3, []],
   [2, ['--test-webhooks']],
 ])('exits with %d for a snapshot without problems and the flags %j', async (code, flags) => {
-  expect(await problems('policy-parameter.yaml', ...flags)).toMatchObject({ code })
+  expect(await runProblems('policy-parameter.yaml', ...flags)).toMatchObject({ code })
 })

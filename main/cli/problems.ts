@@ -6,7 +6,7 @@ import { affectsNamespace, type ClusterProblem, type ClusterProblems } from '#sh
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ExitError, UsageError } from './exit.ts'
-import { outputOption, sourceCommand } from './flags.ts'
+import { addSourceCommand, outputOption } from './flags.ts'
 import { objectReference } from './objectReference.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { waitForSettled } from './settled.ts'
@@ -19,7 +19,7 @@ interface ProblemsOptions extends SourceOptions {
 }
 
 export function addProblems(program: Command): void {
-  sourceCommand(program, 'problems')
+  addSourceCommand(program, 'problems')
     .description('list what is broken, what it blocks, and why')
     .option('-n, --namespace <namespace>', 'only problems that affect this namespace (default: all)')
     .option('--test-webhooks', 'send a dry run to each admission webhook, to see whether it works now')

@@ -71,18 +71,22 @@ export async function* readPages(
     keepRowObjects: true,
     allowBareRows: true,
   })
-  const fullObjects = format === 'table' && needsObjects ? { includeObject: 'Object' } : {}
+  const objectQuery = format === 'table' && needsObjects ? { includeObject: 'Object' } : {}
   let columns: readonly ReceivedColumn[] = []
   let token = ''
-  const reader = new PageReader(next => {
-    const list = listRequest({ target, format, isNamespaced: resource.namespaced, signal }, pageSize, next)
+  const reader = new PageReader(continueToken => {
+    const list = listRequest(
+      { target, format, isNamespaced: resource.namespaced, signal },
+      pageSize,
+      continueToken,
+    )
     return api.session.request({
       ...list,
       whenThrottled: 'wait',
       ...(name === undefined
-        ? { query: { ...list.query, ...fullObjects } }
+        ? { query: { ...list.query, ...objectQuery } }
         : {
-            query: fullObjects,
+            query: objectQuery,
             path: resourcePath(resource, { namespace, name }),
             purpose: `get ${resource.resource} ${name}`,
           }),
@@ -117,10 +121,10 @@ export async function* readPages(
  */
 export function sortRows(rows: readonly Row[], path: JsonPath | undefined): readonly Row[] {
   if (path === undefined || path.length === 0 || rows.length === 0) return rows
-  const keyed = rows.map(row => ({ row, key: findAll(path, row.object)[0] }))
-  if (keyed.every(({ key }) => key === undefined))
+  const entries = rows.map(row => ({ row, key: findAll(path, row.object)[0] }))
+  if (entries.every(({ key }) => key === undefined))
     throw new JsonPathError('no object has the --sort-by field')
-  return keyed.sort((a, b) => compareKeys(a.key, b.key)).map(({ row }) => row)
+  return entries.sort((a, b) => compareKeys(a.key, b.key)).map(({ row }) => row)
 }
 
 function compareKeys(a: unknown, b: unknown): number {

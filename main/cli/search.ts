@@ -7,7 +7,7 @@ import { apiVersionOf, type ContextId, dnsLabelErrors } from '#shared/kube/index
 import { pluralize } from '#shared/text/index.ts'
 import { alignColumns } from './columns.ts'
 import { createExitSignal, ExitError, UsageError } from './exit.ts'
-import { collect, contextsOption, type GlobalOptions, outputOption, repeated } from './flags.ts'
+import { appendValue, collect, contextsOption, type GlobalOptions, outputOption } from './flags.ts'
 import { chooseContexts } from './ready.ts'
 import { openSource, withEngine } from './session.ts'
 import { oneLine } from './terminal.ts'
@@ -28,7 +28,7 @@ export function addSearch(program: Command): void {
     .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', collect)
     .option('-A, --all-namespaces', 'search all namespaces and cluster-scoped kinds (the default)')
     .addOption(contextsOption())
-    .option('--snapshot <path>', 'read a snapshot instead of a cluster (repeatable)', repeated)
+    .option('--snapshot <path>', 'read a snapshot instead of a cluster (repeatable)', appendValue)
     .addOption(outputOption('text', 'json'))
     .action((words: readonly string[], options: SearchOptions) => search(words.join(' '), options))
 }
@@ -42,8 +42,8 @@ async function search(text: string, options: SearchOptions): Promise<void> {
   if (keywords.length + selector.length === 0)
     throw new UsageError(error || 'Specify a name or a label selector.')
   if (options.snapshot && options.context) throw new UsageError('--snapshot cannot be used with --context.')
-  const invalid = options.namespace?.find(name => dnsLabelErrors(name).length > 0)
-  if (invalid !== undefined) throw new UsageError(`"${invalid}" is not a valid namespace name.`)
+  const badName = options.namespace?.find(name => dnsLabelErrors(name).length > 0)
+  if (badName !== undefined) throw new UsageError(`"${badName}" is not a valid namespace name.`)
   const signal = createExitSignal()
   await withEngine(options, signal, async engine => {
     const results = await run(engine, text, options, signal)
@@ -64,10 +64,10 @@ async function run(
   const { context = [], snapshot = [] } = options
   // Reject an unknown context before connecting to any of them.
   if (context.length > 0) chooseContexts(engine.kubeconfig.list.get(), context)
-  const choices = context.length === 0 ? [{}] : context.map(name => ({ context: name }))
+  const contextOptions = context.length === 0 ? [{}] : context.map(name => ({ context: name }))
   await Promise.all(
-    choices.map(choice =>
-      openSource(engine, { snapshot, ...choice }, signal).catch((error: unknown) => {
+    contextOptions.map(option =>
+      openSource(engine, { snapshot, ...option }, signal).catch((error: unknown) => {
         if (!isAppError(error)) throw error
         if (error.body.kind === 'badConfig') throw new UsageError(error.message, error.body.causes)
         // A context that opened but failed to connect is reported in the results instead.

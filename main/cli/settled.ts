@@ -1,11 +1,11 @@
-import type { OpenState } from '#shared/ipc/index.ts'
+import type { StreamSource } from '#shared/ipc/index.ts'
 
 /** After this timeout, commands report partial results. */
 const defaultTimeoutMs = 60_000
 
 /** The first settled value of a stream, or its latest value after the timeout. */
 export async function waitForSettled<Value>(
-  open: (notify: () => void) => Pick<OpenState<never, Value>, 'take' | 'close'>,
+  open: (notify: () => void) => Pick<StreamSource<never, Value>, 'take' | 'close'>,
   isSettled: (value: Value) => boolean,
   signal: AbortSignal,
   timeoutMs: number = defaultTimeoutMs,

@@ -31,12 +31,12 @@ const maxListedProblems = 10
 export function snapshotProblems(engine: Engine, { id }: ContextEntry): readonly string[] {
   const snapshot = engine.snapshots.list.get().find(({ context }) => context === id)
   if (snapshot === undefined) return []
-  const more = snapshot.problemCount - maxListedProblems
+  const omittedCount = snapshot.problemCount - maxListedProblems
   return [
     ...(snapshot.warnings ?? []).map(warning => `Warning: ${warning}`),
     ...snapshot.problems
       .slice(0, maxListedProblems)
       .map(({ file, line, message }) => `${file}${line === undefined ? '' : `:${line}`}: ${message}`),
-    ...(more > 0 ? [`… and ${more.toLocaleString('en')} more problems.`] : []),
+    ...(omittedCount > 0 ? [`… and ${omittedCount.toLocaleString('en')} more problems.`] : []),
   ]
 }

@@ -29,14 +29,17 @@ const outcomes = ({ results, errors }: TestReport): readonly string[] => [
   ...results.map(({ outcome }) => outcome),
 ]
 
-const hasTeam = { expression: "'team' in object.metadata.?labels.orValue({})", message: 'Add a team label.' }
+const teamValidation = {
+  expression: "'team' in object.metadata.?labels.orValue({})",
+  message: 'Add a team label.',
+}
 const matchConstraints = { resourceRules: [rule({ resources: ['pods'] })] }
 const nativePolicies = [
-  policy('team', { matchConstraints, validations: [hasTeam, { expression: 'true' }] }),
+  policy('team', { matchConstraints, validations: [teamValidation, { expression: 'true' }] }),
   binding('team'),
 ]
 const kyvernoPolicy = createObject('policies.kyverno.io/v1', 'ValidatingPolicy', 'team', {
-  spec: { matchConstraints, validations: [hasTeam] },
+  spec: { matchConstraints, validations: [teamValidation] },
 })
 const validPod = pod({ labels: { team: 'a' } })
 const configMap = createObject('v1', 'ConfigMap', 'web')
@@ -83,8 +86,8 @@ test.each([
 test('runs a Kyverno mutation before a native validation', async () => {
   const expression = "[JSONPatch{op: 'add', path: '/metadata/labels', value: {'team': 'a'}}]"
   const spec = { matchConstraints, mutations: [{ patchType: 'JSONPatch', jsonPatch: { expression } }] }
-  const mutating = createObject('policies.kyverno.io/v1', 'MutatingPolicy', 'add', { spec })
-  const suite = nativeSuite([...nativePolicies, mutating], {
+  const mutatingPolicy = createObject('policies.kyverno.io/v1', 'MutatingPolicy', 'add', { spec })
+  const suite = nativeSuite([...nativePolicies, mutatingPolicy], {
     expect: { verdict: 'allowed', object: { metadata: { labels: { team: 'a' } } } },
   })
   expect(outcomes(await run({ 'tests.yaml': suite }))).toEqual(['passed'])
@@ -102,20 +105,20 @@ test('leaves a test undetermined if it depends on a webhook', async () => {
 
 test('generates passing tests and omits Secret values', async () => {
   const secret = createObject('v1', 'Secret', 's', { data: { key: 'c2VjcmV0' } }, { namespace: 'shop' })
-  const denied = writePolicyTest({
+  const deniedSuite = writePolicyTest({
     request: createRequest(pod()),
     objects: [...nativePolicies, secret],
     verdict: 'denied',
     policy: 'team',
-    message: hasTeam.message,
+    message: teamValidation.message,
   })
-  const allowed = writePolicyTest({
+  const allowedSuite = writePolicyTest({
     request: createRequest(validPod),
     objects: nativePolicies,
     verdict: 'allowed',
   })
-  expect(denied).not.toContain('c2VjcmV0')
-  expect(outcomes(await run({ 'a.yaml': denied, 'b.yaml': allowed }))).toEqual(['passed', 'passed'])
+  expect(deniedSuite).not.toContain('c2VjcmV0')
+  expect(outcomes(await run({ 'a.yaml': deniedSuite, 'b.yaml': allowedSuite }))).toEqual(['passed', 'passed'])
   expect(
     writePolicyTest({
       request: createRequest(pod(), { subresource: 'status' }),
@@ -157,12 +160,12 @@ test('passes a Kyverno test only if the actual result matches the expected one',
 
 test.each([
   [
-    { engine: 'K8sNativeValidation', source: { validations: [hasTeam] } },
+    { engine: 'K8sNativeValidation', source: { validations: [teamValidation] } },
     'Pod',
     ['passed', 'failed', 'passed'],
   ],
   [
-    { engine: 'K8sNativeValidation', source: { validations: [hasTeam] } },
+    { engine: 'K8sNativeValidation', source: { validations: [teamValidation] } },
     'Pods',
     ['failed', 'failed', 'failed'],
   ],

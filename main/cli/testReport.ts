@@ -46,7 +46,7 @@ const quoteAttribute = (text: string): string =>
 
 /** Reports undetermined cases as errors, because CI systems do not fail on skipped cases. */
 export function formatTestJunit({ results, errors }: TestReport): string {
-  const all = [
+  const allResults = [
     ...results,
     ...errors.map(error => ({ ...error, name: 'Read the suite', outcome: 'undetermined' as const })),
   ]
@@ -55,18 +55,18 @@ export function formatTestJunit({ results, errors }: TestReport): string {
     return `tests="${cases.length}" failures="${failed}" errors="${undetermined}"`
   }
   const formatCase = ({ file, line, name, outcome, message }: TestResult): string => {
-    const start = `    <testcase name=${quoteAttribute(name)} classname=${quoteAttribute(file)} file=${quoteAttribute(file)} line="${line}"`
-    if (outcome === 'passed') return `${start}/>`
-    return `${start}><${outcome === 'failed' ? 'failure' : 'error'} message=${quoteAttribute(message)}/></testcase>`
+    const openingTag = `    <testcase name=${quoteAttribute(name)} classname=${quoteAttribute(file)} file=${quoteAttribute(file)} line="${line}"`
+    if (outcome === 'passed') return `${openingTag}/>`
+    return `${openingTag}><${outcome === 'failed' ? 'failure' : 'error'} message=${quoteAttribute(message)}/></testcase>`
   }
-  const suites = [...Map.groupBy(all, ({ file }) => file)].flatMap(([file, cases]) => [
+  const suites = [...Map.groupBy(allResults, ({ file }) => file)].flatMap(([file, cases]) => [
     `  <testsuite name=${quoteAttribute(file)} ${formatCounts(cases)}>`,
     ...cases.map(formatCase),
     '  </testsuite>',
   ])
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites ${formatCounts(all)}>`,
+    `<testsuites ${formatCounts(allResults)}>`,
     ...suites,
     '</testsuites>',
   ].join('\n')

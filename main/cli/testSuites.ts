@@ -39,10 +39,10 @@ export interface TestReport {
   readonly untested: readonly (Validation & { readonly file: string })[]
 }
 
-const manifestName = /\.(ya?ml|json)$/i
-const suiteName = /^(kyverno-test|suite|gatehouse-test)\.ya?ml$/i
-const suiteApiVersion = /^\W*apiVersion\W+(cli\.kyverno\.io|test\.gatekeeper\.sh|gatehouse)\//m
-const suiteKind = /^["']?kind\W+(Test|Suite|PolicyTest)\b/im
+const manifestPattern = /\.(ya?ml|json)$/i
+const suiteNamePattern = /^(kyverno-test|suite|gatehouse-test)\.ya?ml$/i
+const apiVersionPattern = /^\W*apiVersion\W+(cli\.kyverno\.io|test\.gatekeeper\.sh|gatehouse)\//m
+const kindPattern = /^["']?kind\W+(Test|Suite|PolicyTest)\b/im
 const topLevelSuiteApiVersion = /^["']?apiVersion\W+(cli\.kyverno\.io|test\.gatekeeper\.sh|gatehouse)\//m
 /** The inputs of Kyverno tests. `Value` is tolerated as a spelling of `Values`. */
 const kyvernoInputKind = /^["']?kind\W+(Values?|UserInfo|Context|ClusterResource)\b/m
@@ -55,8 +55,8 @@ function hasSuiteApiVersion(document: string): boolean {
 
 /** Recognizes a suite whose `apiVersion` is missing or misspelled. */
 function hasSuiteFields(document: string): boolean {
-  const has = (key: string): boolean => new RegExp(`^["']?${key}["']?:`, 'm').test(document)
-  return (has('policies') && has('results')) || (suiteKind.test(document) && has('tests'))
+  const hasKey = (key: string): boolean => new RegExp(`^["']?${key}["']?:`, 'm').test(document)
+  return (hasKey('policies') && hasKey('results')) || (kindPattern.test(document) && hasKey('tests'))
 }
 
 function readText(file: string): string {
@@ -72,12 +72,12 @@ const describeError = (error: unknown): string =>
     : errorMessage(error).replace(/\.$/, '')
 
 function isSuite(file: string): boolean {
-  if (suiteName.test(basename(file))) return true
+  if (suiteNamePattern.test(basename(file))) return true
   if (!/\.ya?ml$/i.test(file)) return false
   try {
     const text = readText(file)
     return (
-      (suiteApiVersion.test(text) && suiteKind.test(text)) ||
+      (apiVersionPattern.test(text) && kindPattern.test(text)) ||
       text.split(/^---/m).some(document => hasSuiteApiVersion(document) || hasSuiteFields(document))
     )
   } catch {
@@ -126,7 +126,7 @@ function createLoader(suiteFile: string): (file: string, path: SuiteError['path'
       const names = statSync(fullPath).isDirectory()
         ? readdirSync(fullPath)
             .sort()
-            .filter(name => manifestName.test(name))
+            .filter(name => manifestPattern.test(name))
         : ['']
       const objects = cache.get(fullPath) ?? names.flatMap(name => read(join(fullPath, name)))
       cache.set(fullPath, objects)
@@ -200,7 +200,7 @@ export async function runSuites(
     ),
   )
   for (const { result } of runs)
-    for (const validation of result.failed ?? []) untested.delete(keyOf(validation))
+    for (const validation of result.failedValidations ?? []) untested.delete(keyOf(validation))
   const results = runs.map(({ suite, test, result: { outcome, message } }) => ({
     file: suite.file,
     line: suite.lineOf(test.path),

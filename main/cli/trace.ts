@@ -8,7 +8,7 @@ import { isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { ExitError, UsageError } from './exit.ts'
-import { outputOption, repeated, sourceCommand } from './flags.ts'
+import { addSourceCommand, appendValue, outputOption } from './flags.ts'
 import {
   hasInput,
   type InputObject,
@@ -35,7 +35,7 @@ export interface TraceOptions extends SourceOptions, TraceQueryOptions, InputOpt
 const exitCodes = { allowed: 0, denied: 1, unknown: 3, incomplete: 3 } as const
 
 export function addTrace(program: Command): void {
-  withInputOptions(sourceCommand(program, 'trace'))
+  withInputOptions(addSourceCommand(program, 'trace'))
     .description('show how admission handles a request, step by step')
     .addOption(
       new Option(
@@ -54,7 +54,7 @@ export function addTrace(program: Command): void {
     .option('--name <name>', 'object name, if the input has none', '')
     .addOption(namespaceOption())
     .option('--as <user>', 'user who makes the request (default: the current user)')
-    .option('--as-group <group>', 'group of the --as user (repeatable)', repeated, [])
+    .option('--as-group <group>', 'group of the --as user (repeatable)', appendValue, [])
     .addOption(
       new Option('--assume-webhooks <answer>', 'response to assume for webhooks')
         .choices(['allow', 'deny', 'unknown'])
@@ -86,7 +86,7 @@ async function trace(options: TraceOptions): Promise<void> {
   const objects = hasInput(options) ? await readInputObjects(options) : [null]
   if (options.old !== undefined && objects.length > 1)
     throw new UsageError('--old requires a single input object, but the input contains several.')
-  const old = options.old === undefined ? undefined : await readOldObject(options.old)
+  const oldJson = options.old === undefined ? undefined : await readOldObject(options.old)
   const results = await withSource(options, async source => {
     const { engine, api, signal } = source
     const traceAll = async (batch: TraceBatch): Promise<readonly TracedRequest[]> => {
@@ -97,7 +97,7 @@ async function trace(options: TraceOptions): Promise<void> {
           const result = await traceObject(
             { ...source, batch, isFirst: completed.length === 0 },
             input,
-            old,
+            oldJson,
             options,
           )
           if (result.trace.verdict !== 'denied' && result.trace.status === null) batch.accept()
@@ -151,17 +151,17 @@ interface BatchSource extends OpenedSource {
 async function traceObject(
   source: BatchSource,
   input: InputObject | null,
-  old: string | undefined,
+  oldJson: string | undefined,
   options: TraceOptions,
 ): Promise<TracedRequest> {
   const info = resolveResource(source, input, options)
   if (info === null) throw notServedError(input, options, source.entry.origin === 'snapshot')
   const namespace = info.namespaced ? resolveNamespace(source, input, options.namespace) : ''
-  const query = buildTraceQuery(input, info, old, { ...options, namespace })
+  const query = buildTraceQuery(input, info, oldJson, { ...options, namespace })
   try {
     const { request, trace } = await source.batch.trace(query, input?.object)
-    const predicted = { request, trace, check: null, predicted: trace.verdict }
-    return options.dryRun === 'server' ? await withDryRun(source, query, predicted) : predicted
+    const prediction = { request, trace, check: null, predicted: trace.verdict }
+    return options.dryRun === 'server' ? await withDryRun(source, query, prediction) : prediction
   } catch (error) {
     // Only invalid requests are usage errors. Other failures leave the verdict unknown.
     if (!isAppError(error) || isCancelled(error)) throw error
@@ -178,16 +178,16 @@ async function traceObject(
 async function withDryRun(
   { engine, api, entry, signal, isFirst }: BatchSource,
   query: TraceQuery,
-  predicted: TracedRequest,
+  prediction: TracedRequest,
 ): Promise<TracedRequest> {
-  const { trace } = predicted
+  const { trace } = prediction
   if (!isFirst && entry.origin !== 'snapshot') {
     const standalone = api.find(query.resource) && (await engine.traces.trace(api, query, signal)).trace
     if (standalone?.verdict !== trace.verdict || standalone.status?.message !== trace.status?.message)
-      return { ...predicted, isDryRunSkipped: true }
+      return { ...prediction, isDryRunSkipped: true }
   }
   const check = await engine.traces.check(api, query, signal)
-  return { ...predicted, trace: check.trace, check }
+  return { ...prediction, trace: check.trace, check }
 }
 
 /**

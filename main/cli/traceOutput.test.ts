@@ -101,11 +101,14 @@ it('prints the verdict first, and counts unmatched and unreached steps', () => {
     '  Denied with 422 Invalid.',
     '  request denied',
   ])
-  expect(text).toContain('✗  denies              replica-limit, binding limit-binding\n       too many\n       replicas')
+  expect(text).toContain(
+    '✗  denies              replica-limit, binding limit-binding\n       too many\n       replicas',
+  )
   expect(text).toContain('1 does not match')
   expect(text).toContain('1 is not reached')
   expect(text).not.toContain('later')
-  for (const part of ['Warnings', 'key: value', 'cannot list namespaces', 'RBAC allows the request']) expect(text).toContain(part)
+  for (const part of ['Warnings', 'key: value', 'cannot list namespaces', 'RBAC allows the request'])
+    expect(text).toContain(part)
 })
 
 it('lists unmatched steps with --all', () => {
@@ -115,8 +118,14 @@ it('lists unmatched steps with --all', () => {
 })
 
 it('reports the mutating webhook that could prevent a denial', () => {
-  const undecided = tracedRequest([
-    step({ phase: 'mutatingWebhook', name: 'c', webhook: 'inject.example.com', outcome: 'called', certainty: 'unknown' }),
+  const unknownResult = tracedRequest([
+    step({
+      phase: 'mutatingWebhook',
+      name: 'c',
+      webhook: 'inject.example.com',
+      outcome: 'called',
+      certainty: 'unknown',
+    }),
     step({
       certainty: 'unknown',
       field: 'f',
@@ -132,18 +141,25 @@ it('reports the mutating webhook that could prevent a denial', () => {
     }),
   ])
   const text = formatTrace(
-    { ...undecided, trace: { ...undecided.trace, verdict: 'unknown', status: null } },
+    { ...unknownResult, trace: { ...unknownResult.trace, verdict: 'unknown', status: null } },
     false,
   )
-  expect(text).toContain('Unknown: replica-limit will deny the request (7 > 5) unless inject.example.com mutates the object first.')
+  expect(text).toContain(
+    'Unknown: replica-limit will deny the request (7 > 5) unless inject.example.com mutates the object first.',
+  )
   expect(text).toContain('?  may deny')
 })
 
 it('prints the authorization reason unchanged in text and JSON', () => {
   const reason = 'me can create deployments.apps in namespace shop. Allowed by an access review.'
-  const allowed = step({ phase: 'authorization', outcome: 'passed', access: { user: 'me' }, reason })
-  expect(formatTrace(tracedRequest([allowed]), false)).toContain(reason)
-  expect(tracesToJson([tracedRequest([allowed])])).toMatchObject({ steps: [{ reason }] })
+  const authorizationStep = step({
+    phase: 'authorization',
+    outcome: 'passed',
+    access: { user: 'me' },
+    reason,
+  })
+  expect(formatTrace(tracedRequest([authorizationStep]), false)).toContain(reason)
+  expect(tracesToJson([tracedRequest([authorizationStep])])).toMatchObject({ steps: [{ reason }] })
 })
 
 it.each([
@@ -157,7 +173,14 @@ it.each([
   ],
 ] as const)('reports a dry run that %s', (_name, predicted, differences, expected) => {
   const result = tracedRequest([step({})])
-  const check = { allowed: false, code: 422, reason: 'Invalid', message: 'request denied', warnings: [], durationMs: 1 }
+  const check = {
+    allowed: false,
+    code: 422,
+    reason: 'Invalid',
+    message: 'request denied',
+    warnings: [],
+    durationMs: 1,
+  }
   const text = formatTrace(
     { ...result, predicted, check: { ...check, differences, trace: result.trace } },
     false,

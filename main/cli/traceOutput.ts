@@ -249,9 +249,10 @@ function formatSteps(steps: readonly TraceStep[], showAll: boolean): readonly st
 /** Formats the policy engine rules that a webhook evaluates. */
 function formatRules(rules: readonly TraceStep[], showAll: boolean): readonly string[] {
   const visible = rules.filter(({ outcome }) => showAll || outcome !== 'notMatched')
-  const hidden = rules.length - visible.length
-  const rest = hidden === 0 ? [] : [`    ·  ${hidden} ${hidden === 1 ? 'does' : 'do'} not match`]
-  return [...visible.flatMap(formatStep), ...rest].map(line => `   ${line}`)
+  const hiddenCount = rules.length - visible.length
+  const summary =
+    hiddenCount === 0 ? [] : [`    ·  ${hiddenCount} ${hiddenCount === 1 ? 'does' : 'do'} not match`]
+  return [...visible.flatMap(formatStep), ...summary].map(line => `   ${line}`)
 }
 
 /** For example `Kyverno ClusterPolicy labels/team`. */
@@ -282,14 +283,14 @@ function formatStep(step: TraceStep): readonly string[] {
   // An earlier mutation may still change the outcome.
   const outcomeLabel =
     outcome === 'denied' && certainty === 'unknown' ? '?  may deny' : outcomeLabels[outcome]
-  const [head = ''] = alignColumns([outcomeLabel.padEnd(20), labels.join(', ')], [])
-  const explained = expressions.filter(({ explanation }) => explanation !== undefined)
+  const [heading = ''] = alignColumns([outcomeLabel.padEnd(20), labels.join(', ')], [])
+  const details = expressions.filter(({ explanation }) => explanation !== undefined)
   const showDetails =
     outcome === 'denied' || outcome === 'warned' || outcome === 'audited' || outcome === 'error'
   return [
-    `    ${head}${observedSuffix}`,
+    `    ${heading}${observedSuffix}`,
     ...indentLines(step.reason, '       '),
-    ...(showDetails ? explained.map(({ explanation = '' }) => `       ${explanation}`) : []),
+    ...(showDetails ? details.map(({ explanation = '' }) => `       ${explanation}`) : []),
     ...(showDetails && origin !== undefined ? formatFields(step) : []),
     ...(step.branches ?? []).map(({ when, then }) => `       if ${when}: ${then}`),
   ]

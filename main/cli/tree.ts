@@ -4,7 +4,7 @@ import type { MapGroup, MapNode, ResourceMap } from '#shared/ipc/index.ts'
 import { healthLabel } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ExitError, UsageError } from './exit.ts'
-import { outputOption, sourceCommand } from './flags.ts'
+import { addSourceCommand, outputOption } from './flags.ts'
 import { findKind, requireKind } from './kinds.ts'
 import { defaultNamespace } from './namespace.ts'
 import { objectReference } from './objectReference.ts'
@@ -19,7 +19,7 @@ interface TreeOptions extends SourceOptions {
 }
 
 export function addTree(program: Command): void {
-  sourceCommand(program, 'tree')
+  addSourceCommand(program, 'tree')
     .description('show an object with its owners, children and references')
     .argument('<object...>', 'KIND/NAME or KIND NAME')
     .option('-n, --namespace <namespace>', "namespace of the object (default: the context's namespace)")
@@ -116,10 +116,10 @@ function formatTreeText({ nodes, edges }: MapGroup, subject: MapNode): string {
       ? []
       : [subject.cause.title, ...subject.cause.detail.split('\n').filter(line => line !== ''), '']
   const printed = new Set<string>()
-  const print = (node: MapNode, head: string, indent: string): void => {
+  const print = (node: MapNode, prefix: string, indent: string): void => {
     const isRepeated = printed.has(node.id)
     printed.add(node.id)
-    lines.push(`${head}${formatNode(node, subject)}${isRepeated ? '  (see above)' : formatStatus(node)}`)
+    lines.push(`${prefix}${formatNode(node, subject)}${isRepeated ? '  (see above)' : formatStatus(node)}`)
     const childEdges = isRepeated ? [] : (outgoing.get(node.id) ?? [])
     for (const [index, { to, label }] of childEdges.entries()) {
       const [child, isLast] = [byId.get(to), index === childEdges.length - 1]
@@ -131,12 +131,12 @@ function formatTreeText({ nodes, edges }: MapGroup, subject: MapNode): string {
         )
     }
   }
-  let top = subject
-  for (const seen = new Set<MapNode>(); !seen.has(top); ) {
-    seen.add(top)
-    top = byId.get(edges.find(({ to, label }) => to === top.id && label === 'owns')?.from ?? '') ?? top
+  let root = subject
+  for (const seen = new Set<MapNode>(); !seen.has(root); ) {
+    seen.add(root)
+    root = byId.get(edges.find(({ to, label }) => to === root.id && label === 'owns')?.from ?? '') ?? root
   }
-  for (const node of [top, ...nodes.filter(({ id }) => !targets.has(id)), ...nodes])
+  for (const node of [root, ...nodes.filter(({ id }) => !targets.has(id)), ...nodes])
     if (!printed.has(node.id)) print(node, '', '')
   return lines.map(oneLine).join('\n')
 }

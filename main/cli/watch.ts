@@ -26,9 +26,9 @@ export async function watchRows(
 ): Promise<void> {
   const printer = new RowPrinter(targets, options)
   const failure = Promise.withResolvers<never>()
-  const loading = new Set(targets)
-  const usable = new Set(targets)
-  const initial: Row[] = []
+  const pendingTargets = new Set(targets)
+  const usableTargets = new Set(targets)
+  const initialRows: Row[] = []
   const print = (rows: readonly Row[], sortBy?: GetOptions['sortBy']): void => {
     try {
       process.stdout.write(printer.format(sortRows(rows, sortBy), false))
@@ -38,9 +38,9 @@ export async function watchRows(
   }
   const sharedWatches = targets.map(target => {
     const store = new ChangeStore(target, rows => {
-      if (options.watchOnly && loading.has(target)) return
-      if (loading.size === 0) print(rows)
-      else for (const row of rows) initial.push(row)
+      if (options.watchOnly && pendingTargets.has(target)) return
+      if (pendingTargets.size === 0) print(rows)
+      else for (const row of rows) initialRows.push(row)
     })
     const sharedWatch = watches.share(
       target.api,
@@ -60,11 +60,12 @@ export async function watchRows(
         !sharedWatch.isSynced &&
         ['denied', 'invalid', 'gone'].includes(phase.error.kind)
       ) {
-        usable.delete(target)
-        if (usable.size === 0) return failure.reject(new AppError(phase.error))
+        usableTargets.delete(target)
+        if (usableTargets.size === 0) return failure.reject(new AppError(phase.error))
       }
       reportStatus(phase)
-      if (loading.delete(target) && loading.size === 0) print(initial.splice(0), options.sortBy)
+      if (pendingTargets.delete(target) && pendingTargets.size === 0)
+        print(initialRows.splice(0), options.sortBy)
     })
     return sharedWatch
   })
@@ -77,11 +78,11 @@ const resumedMessage = 'Watch resumed.'
 
 /** Writes the status to standard error when it changes. A normal start prints nothing. */
 function createStatusReporter(prefix: string): (phase: SourcePhase) => void {
-  let last = resumedMessage
+  let lastStatus = resumedMessage
   return phase => {
-    const status = formatStatus(phase) ?? last
-    if (status !== last) console.error(hangingIndent(prefix + status))
-    last = status
+    const status = formatStatus(phase) ?? lastStatus
+    if (status !== lastStatus) console.error(hangingIndent(prefix + status))
+    lastStatus = status
   }
 }
 
@@ -132,13 +133,13 @@ class ChangeStore implements WatchStore {
   }
 
   commit(): void {
-    const before = this.#rows
+    const oldRows = this.#rows
     this.#rows = this.#pendingRows ?? new Map()
     this.#pendingRows = null
     const changed = [...this.#rows]
-      .filter(([key, { version }]) => version === '' || version !== before.get(key)?.version)
+      .filter(([key, { version }]) => version === '' || version !== oldRows.get(key)?.version)
       .sort(([a], [b]) => (a < b ? -1 : 1))
-    const deleted = [...before].filter(([key]) => !this.#rows.has(key))
+    const deleted = [...oldRows].filter(([key]) => !this.#rows.has(key))
     this.#onChange([
       ...changed.map(([, row]) => row),
       ...deleted.map(([, row]) => ({ ...row, isDeleted: true })),

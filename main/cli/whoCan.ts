@@ -6,7 +6,7 @@ import { virtualResources } from '#shared/rbac/scope.ts'
 import { accessRequest, rbacLabel, requestText, resourceText } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ExitError } from './exit.ts'
-import { outputOption, sourceCommand } from './flags.ts'
+import { addSourceCommand, outputOption } from './flags.ts'
 import { findKind } from './kinds.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { waitForSettled } from './settled.ts'
@@ -21,7 +21,7 @@ interface WhoCanOptions extends SourceOptions {
 }
 
 export function addWhoCan(program: Command): void {
-  const command = sourceCommand(program, 'who-can')
+  const command = addSourceCommand(program, 'who-can')
     .description('list the subjects that RBAC allows to make a request')
     .argument('<verb>', 'a verb, or several separated by commas, such as get,list,watch')
     .argument('<resource>', 'RESOURCE[.GROUP], or a non-resource URL such as /metrics')
@@ -86,7 +86,7 @@ function resolveTarget(
 /** Snapshots have no subresource discovery. */
 const commonSubresources = ['status', 'scale', 'log', 'exec', 'attach', 'portforward', 'proxy', 'eviction']
 
-const nodeResources =
+const nodeResourcePattern =
   /^(secrets|configmaps|pods|nodes|services|endpoints|events|leases|serviceaccounts|persistentvolume.*|csi.*|volumeattachments|resource(claims|slices))$/
 const nodeNote =
   'Nodes are not listed. The Node authorizer gives them access to the objects that their Pods need.'
@@ -110,7 +110,7 @@ async function printWhoCan(
     return result === null ? 3 : 2
   }
   const { request, subjects, warnings, disagreements } = result
-  const notes = [...result.notes, ...(nodeResources.test(request.resource) ? [nodeNote] : [])]
+  const notes = [...result.notes, ...(nodeResourcePattern.test(request.resource) ? [nodeNote] : [])]
   const incomplete = [...getSourceWarnings(sources), ...malformed, ...disagreements]
   for (const reason of incomplete) console.error(oneLine(`incomplete: ${reason}`))
   for (const warning of warnings) console.error(oneLine(`warning: ${warning}`))
@@ -123,14 +123,14 @@ async function printWhoCan(
       ),
     )
   else {
-    const visible = subjects.filter(({ isDefault }) => options.showDefaults || !isDefault)
+    const visibleSubjects = subjects.filter(({ isDefault }) => options.showDefaults || !isDefault)
     const allowedCount = subjects.filter(({ review }) => review.state !== 'denied').length
-    const hiddenCount = subjects.length - visible.length
+    const hiddenCount = subjects.length - visibleSubjects.length
     const scope =
       query.namespace === '' && request.path === '' && request.namespace === '' ? ' in any namespace' : ''
     const lines = [
       `${pluralize(allowedCount, 'subject')} can ${requestText({ ...request, verb: query.verb })}${scope}.`,
-      ...visible.flatMap(subjectLines),
+      ...visibleSubjects.flatMap(formatSubject),
       ...notes,
       ...(hiddenCount > 0
         ? [`Not shown: ${pluralize(hiddenCount, 'Kubernetes component')}. Use --show-defaults to list them.`]
@@ -141,7 +141,7 @@ async function printWhoCan(
   return incomplete.length > 0 ? 3 : 0
 }
 
-function subjectLines(subject: AllowedSubject): readonly string[] {
+function formatSubject(subject: AllowedSubject): readonly string[] {
   const scopes = subject.scopes.map(({ verbs, namespaces }) => {
     const scope = namespaces.length === 0 ? ' cluster-wide' : ` in ${namespaces.join(', ')}`
     return verbs.join(', ') + (subject.scopes.length > 1 ? scope : '')

@@ -3,7 +3,7 @@ import { maxErrorLength } from '#shared/admission/model/errorText.ts'
 import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
 import { type CauseTarget, findProblemsForObject } from '#shared/ipc/index.ts'
 import { ExitError, UsageError } from './exit.ts'
-import { outputOption, sourceCommand } from './flags.ts'
+import { addSourceCommand, outputOption } from './flags.ts'
 import { objectReference } from './objectReference.ts'
 import { formatClusterProblem, problemToJson, readProblems } from './problems.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
@@ -16,7 +16,7 @@ interface WhyOptions extends SourceOptions {
 }
 
 export function addWhy(program: Command): void {
-  sourceCommand(program, 'why')
+  addSourceCommand(program, 'why')
     .description('find the cause of an error from kubectl or Helm')
     .argument('[text]', 'the error (default: standard input)')
     .option('-n, --namespace <namespace>', 'namespace of the request, if the error does not name it')

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { AuditView, OpenState, TraceQuery, TraceView } from '#shared/ipc/index.ts'
+import type { AuditView, StreamSource, TraceQuery, TraceView } from '#shared/ipc/index.ts'
 import { getEngineGaps } from '#shared/policy/audit/export.ts'
 import { createEngine, type Engine } from './engine.ts'
 
@@ -40,7 +40,7 @@ const traceQuery = (overrides: Partial<TraceQuery> = {}): TraceQuery => ({
 
 /** Opens a stream, waits for a value that matches `predicate`, then closes the stream. */
 async function firstValue<Value>(
-  open: (notify: () => void) => OpenState<never, Value>,
+  open: (notify: () => void) => StreamSource<never, Value>,
   predicate: (value: Value) => boolean,
 ): Promise<Value> {
   let check: () => void = () => undefined
@@ -69,18 +69,18 @@ const runTrace = (overrides: Partial<TraceQuery> = {}, contextId = context): Pro
       engine.handlers['admission.trace'](
         { context: contextId, query: traceQuery(overrides) },
         notify,
-      ) as OpenState<never, TraceView>,
+      ) as StreamSource<never, TraceView>,
     isTraceDone,
   )
 
 test('emits a trace once its dependencies have loaded, then releases its watches', async () => {
-  const before = engine.watches.openCount
+  const openCountBefore = engine.watches.openCount
   const view = await runTrace()
   if (view.state !== 'traced') throw new Error(JSON.stringify(view))
   expect(view.trace.dependencies).toEqual([])
   expect(view.matched.webhooks).toBeGreaterThan(0)
   expect(view.trace.steps.map(({ phase }) => phase)).toContain('validatingPolicy')
-  expect(engine.watches.openCount).toBe(before)
+  expect(engine.watches.openCount).toBe(openCountBefore)
 })
 
 test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
@@ -215,12 +215,15 @@ test('traces against a snapshot but rejects a dry run', async () => {
 
 const isAuditDone = ({ state }: AuditView): boolean => state !== 'reading' && state !== 'running'
 
-function openAudit(overrides: object, notify: () => void): OpenState<never, AuditView> {
-  return engine.handlers['admission.audit']({ context, ...overrides }, notify) as OpenState<never, AuditView>
+function openAudit(overrides: object, notify: () => void): StreamSource<never, AuditView> {
+  return engine.handlers['admission.audit']({ context, ...overrides }, notify) as StreamSource<
+    never,
+    AuditView
+  >
 }
 
 test('audits the cluster, exports the findings and releases its resources', async () => {
-  const before = engine.watches.openCount
+  const openCountBefore = engine.watches.openCount
   let close: () => void = () => undefined
   const view = await firstValue(notify => {
     const state = openAudit({}, notify)
@@ -237,7 +240,7 @@ test('audits the cluster, exports the findings and releases its resources', asyn
     view.totals.findings + (view.engines?.totals.findings ?? 0) + getEngineGaps(view.engines).length,
   )
   close()
-  expect(engine.watches.openCount).toBe(before)
+  expect(engine.watches.openCount).toBe(openCountBefore)
   await expect(
     engine.handlers['admission.exportAudit']({ run: view.run, format: 'csv' }, signal),
   ).rejects.toThrow(/no longer available/)

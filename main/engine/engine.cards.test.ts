@@ -20,7 +20,7 @@ const service = (name: string, app = name, spec = {}) =>
   object(`Service/${name}`, { spec: { selector: { app }, ...spec } })
 const policy = (app: string) =>
   object(`NetworkPolicy/${app}`, { spec: { podSelector: { matchLabels: { app } } } })
-const names = ({ groups }: Awaited<ReturnType<typeof namespaceMap>>) =>
+const nodeNames = ({ groups }: Awaited<ReturnType<typeof namespaceMap>>) =>
   groups.flatMap(({ nodes }) => nodes.map(({ kind, title }) => `${kind}/${title}`))
 
 describe('workload cards', () => {
@@ -32,11 +32,11 @@ describe('workload cards', () => {
       object('Ingress/site', { spec: { defaultBackend: { service: { name: 'front' } } } }),
     ])
     const map = await namespaceMap(context)
-    expect(names(map)).toEqual(['Deployment/web', 'Ingress/site'])
+    expect(nodeNames(map)).toEqual(['Deployment/web', 'Ingress/site'])
     expect(edges(map)).toEqual(['Ingress/site routes to Deployment/web'])
     const { id, card } = node(map, 'Deployment', 'web')!
-    expect(card).toMatchObject({ pods: 2, services: [{ name: 'front' }], folded: 7 })
-    expect(names(await namespaceMap(context, { expanded: [id] }))).toHaveLength(8)
+    expect(card).toMatchObject({ podCount: 2, services: [{ name: 'front' }], hiddenCount: 7 })
+    expect(nodeNames(await namespaceMap(context, { expanded: [id] }))).toHaveLength(8)
     expect(edges(await namespaceMap(context, { find: 'settings' }))).toContain(
       'Deployment/web reads ConfigMap/settings',
     )
@@ -95,7 +95,7 @@ describe('workload cards', () => {
     const map = await namespaceMap(
       await open(apps.flatMap(app => [...deployment(app, [running]), service(app), policy(app)])),
     )
-    expect([map.groups.length, names(map).length, map.groups[0]?.omitted]).toEqual([groups, cards, 0])
+    expect([map.groups.length, nodeNames(map).length, map.groups[0]?.omitted]).toEqual([groups, cards, 0])
   })
 })
 

@@ -34,7 +34,8 @@ async function waitForFindings(context: string): Promise<FindingsView> {
   const state = engine.handlers['admission.findings']({ context, readSecrets: true }, () => onChange())
   try {
     for (let view = state.take(); ; view = state.take()) {
-      if (view !== undefined && view.loading === 0 && view.trials.done === view.trials.total) return view
+      if (view !== undefined && view.pendingCount === 0 && view.sampleRuns.done === view.sampleRuns.total)
+        return view
       await new Promise<void>(resolve => {
         onChange = resolve
       })
@@ -59,7 +60,7 @@ function object(apiVersion: string, kind: string, name: string, rest: object, na
 
 /** A webhook in namespace acme whose Pod mounts a certificate. */
 function clusterYaml(servingCert: string, secretKind = 'Secret'): string {
-  const client = {
+  const clientConfig = {
     service: { namespace: 'acme', name: 'hook', port: 443, path: '/x' },
     caBundle: base64(ca.pair.cert),
   }
@@ -67,7 +68,7 @@ function clusterYaml(servingCert: string, secretKind = 'Secret'): string {
   const webhook = {
     name: 'a.acme.io',
     rules,
-    clientConfig: client,
+    clientConfig,
     sideEffects: 'None',
     admissionReviewVersions: ['v1'],
     failurePolicy: 'Fail',
@@ -153,7 +154,9 @@ describe('findings in a snapshot', () => {
     ['is unrelated to the webhook', (): string => otherCa.issue('DNS:metrics.acme.svc').cert, []],
     ['is malformed', (): string => 'no certificate', []],
   ] as const)('checks a serving certificate that %s', async (name, issueCert, expected) => {
-    const view = await waitForFindings(await addSnapshot(name.replaceAll(/\W/g, ''), clusterYaml(issueCert())))
+    const view = await waitForFindings(
+      await addSnapshot(name.replaceAll(/\W/g, ''), clusterYaml(issueCert())),
+    )
     expect(view.findings.map(({ id }) => id).filter(id => id.startsWith('serving-'))).toEqual(expected)
     expect(JSON.stringify(view)).not.toContain(base64('key'))
   })
@@ -165,20 +168,23 @@ describe('findings in a snapshot', () => {
     const [finding] = view.findings.filter(({ id }) => id === 'expression-fails')
     expect(finding?.evidence.join()).toContain('no such key: data')
     expect(finding?.objects.map(({ ref }) => ref.name)).toEqual(['p', 'no-data'])
-    expect(view.trials).toEqual({ done: 1, total: 1 })
+    expect(view.sampleRuns).toEqual({ done: 1, total: 1 })
   })
 
   it('finds a failing expression in a namespace beyond the first page of objects', async () => {
-    const others = Array.from({ length: 60 }, (_, index) => object('v1', 'ConfigMap', `c${index}`, {}, 'a'))
-    const narrowed = clusterYaml('')
+    const otherConfigMaps = Array.from({ length: 60 }, (_, index) =>
+      object('v1', 'ConfigMap', `c${index}`, {}, 'a'),
+    )
+    const scopedYaml = clusterYaml('')
       .replace('  policyName: p', '$&\n  matchResources: {namespaceSelector: {matchLabels: {team: acme}}}')
       .replace('  uid: Namespace-acme', '$&\n  labels: {team: acme}')
     const view = await waitForFindings(
       await addSnapshot(
         'narrow',
-        [narrowed, ...[object('v1', 'Namespace', 'a', {}), ...others].map(item => stringify(item))].join(
-          '---\n',
-        ),
+        [
+          scopedYaml,
+          ...[object('v1', 'Namespace', 'a', {}), ...otherConfigMaps].map(item => stringify(item)),
+        ].join('---\n'),
       ),
     )
     expect(view.findings.find(({ id }) => id === 'expression-fails')?.objects[1]?.ref.name).toBe('no-data')
@@ -199,9 +205,9 @@ describe('findings in a snapshot', () => {
 
 /** Waits for the number of open watches to stabilize and returns it. */
 async function settledWatchCount(): Promise<number> {
-  for (let last = -1; ; ) {
-    if (engine.watches.openCount === last) return last
-    last = engine.watches.openCount
+  for (let previousCount = -1; ; ) {
+    if (engine.watches.openCount === previousCount) return previousCount
+    previousCount = engine.watches.openCount
     await new Promise(resolve => setTimeout(resolve, 400))
   }
 }
@@ -210,7 +216,7 @@ describe('findings in the sample cluster', () => {
   it('reports the known problems, engines and webhook health without leaking watches', async () => {
     await waitForFindings('sample')
     // Baseline: the watches that any open context has.
-    const before = await settledWatchCount()
+    const baselineWatchCount = await settledWatchCount()
     const view = await waitForFindings('sample')
     const ids = new Set<string>(view.findings.map(({ id }) => id))
     for (const id of ['webhook-deadlock', 'ca-bundle-expired', 'parameter-missing', 'binding-without-policy'])
@@ -218,23 +224,23 @@ describe('findings in the sample cluster', () => {
     expect(view.engines.map(({ id }) => id)).toContain('cert-manager')
     expect(view.webhooks.find(({ id }) => id.includes('image-signatures'))?.status).toBe('failing')
     expect(view.metrics.state).toBe('unreadable')
-    expect(await settledWatchCount()).toBe(before)
+    expect(await settledWatchCount()).toBe(baselineWatchCount)
   })
 })
 
 /** Returns the paths requested from a context, once it has been idle for a second. */
 async function requestedPaths(context: string): Promise<readonly string[]> {
-  let tick: () => void = () => undefined
-  const state = engine.handlers['diagnostics.timings']({ context }, () => tick())
+  let onChange: () => void = () => undefined
+  const state = engine.handlers['diagnostics.timings']({ context }, () => onChange())
   try {
-    for (let last = -1; ; ) {
+    for (let previousCount = -1; ; ) {
       await new Promise<void>(resolve => {
-        tick = resolve
+        onChange = resolve
       })
       const detail = state.take()?.detail ?? null
-      if (detail !== null && detail.total === last)
+      if (detail !== null && detail.total === previousCount)
         return [...detail.requests, ...detail.streams].map(({ path }) => path)
-      last = detail?.total ?? 0
+      previousCount = detail?.total ?? 0
     }
   } finally {
     state.close()

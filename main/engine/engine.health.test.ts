@@ -11,13 +11,13 @@ import { createEngine } from './engine.ts'
 
 const caseFile = (name: string): string =>
   join(import.meta.dirname, `../../test/cases/engines/health/${name}.yaml`)
-const read = (name: string) =>
+const readCase = (name: string) =>
   parseAllDocuments(readFileSync(caseFile(name), 'utf8')).map(document => document.toJS())
 const describeHealth = (object: KubeObject): string =>
   `${healthOf(object).state}: ${healthLabel(healthOf(object))}`
 
 it('reports a Pod as completed only in phase Succeeded', () => {
-  const pods = read('pods')
+  const pods = readCase('pods')
   const succeeded = { ...pods[2], status: { ...pods[2].status, phase: 'Succeeded' } }
   expect([...pods, succeeded].map(describeHealth)).toEqual([
     'degraded: Error',
@@ -46,12 +46,12 @@ it('reports the same Pod health in a list', async () => {
     ({ total }) => total === 3,
     new AbortController().signal,
   )
-  for (const pod of read('pods'))
+  for (const pod of readCase('pods'))
     expect(rows.find(({ name }) => name === pod.metadata.name)?.health).toEqual(healthOf(pod))
 })
 
 it('keeps a DaemonSet progressing until its Pods are available', () => {
-  expect(read('daemonset').map(describeHealth)).toEqual(['progressing: 1/1, 1 unavailable'])
+  expect(readCase('daemonset').map(describeHealth)).toEqual(['progressing: 1/1, 1 unavailable'])
 })
 
 it.each([
@@ -77,15 +77,16 @@ it.each([
 })
 
 it('treats unmounted volumes as optional, except for PVCs', () => {
-  const [deployment] = read('unused-volume')
+  const [deployment] = readCase('unused-volume')
   const { spec } = deployment.spec.template
-  const required = () => referencesOf(deployment).flatMap(({ name, isOptional }) => (isOptional ? [] : name))
+  const requiredNames = () =>
+    referencesOf(deployment).flatMap(({ name, isOptional }) => (isOptional ? [] : name))
   spec.volumes.push(
     { name: 'tls', secret: { secretName: 'tls' } },
     { name: 'all', projected: { sources: [{ secret: { name: 'token' } }] } },
     { name: 'data', persistentVolumeClaim: { claimName: 'data' } },
   )
-  expect(required()).toEqual(['data'])
+  expect(requiredNames()).toEqual(['data'])
   spec.initContainers = [{ volumeMounts: [{ name: 'extra' }, { name: 'tls' }, { name: 'all' }] }]
-  expect(required()).toEqual(['extra', 'tls', 'token', 'data'])
+  expect(requiredNames()).toEqual(['extra', 'tls', 'token', 'data'])
 })

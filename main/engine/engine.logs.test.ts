@@ -5,12 +5,12 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
-import type { LogOptions, LogTarget, LogView, OpenState, PodLogFrame } from '#shared/ipc/index.ts'
+import type { LogOptions, LogTarget, LogView, PodLogFrame, StreamSource } from '#shared/ipc/index.ts'
 import { createEngine, type Engine } from './engine.ts'
 
 let home: string
 let engine: Engine
-const openStreams = new Set<OpenState<{ view: LogView }, PodLogFrame>>()
+const openStreams = new Set<StreamSource<{ view: LogView }, PodLogFrame>>()
 
 beforeAll(async () => {
   home = await mkdtemp(path.join(tmpdir(), 'gatehouse-engine-'))
@@ -64,16 +64,16 @@ function follow(context: string, target: LogTarget, options: Partial<LogOptions>
     () => undefined,
   )
   openStreams.add(stream)
-  let last: PodLogFrame | null = null
+  let lastFrame: PodLogFrame | null = null
   const until = async (predicate: (frame: PodLogFrame) => boolean): Promise<PodLogFrame> => {
     await vi.waitFor(
       () => {
-        last = stream.take() ?? last
-        expect(last !== null && predicate(last), JSON.stringify(last?.sources)).toBe(true)
+        lastFrame = stream.take() ?? lastFrame
+        expect(lastFrame !== null && predicate(lastFrame), JSON.stringify(lastFrame?.sources)).toBe(true)
       },
       { timeout: 15_000, interval: 20 },
     )
-    return last as unknown as PodLogFrame
+    return lastFrame as unknown as PodLogFrame
   }
   return { session, stream, until }
 }
@@ -95,7 +95,7 @@ describe('the sample cluster', () => {
   it("merges a Deployment's Pod logs in time order, follows them and saves them", async () => {
     const { until, session } = follow(sampleEntry.id, deployment('shop', 'web'))
     const initial = await until(
-      ({ buffered, sources }) => buffered >= 60 && sources.every(({ phase }) => phase === 'live'),
+      ({ bufferedCount, sources }) => bufferedCount >= 60 && sources.every(({ phase }) => phase === 'live'),
     )
     expect(initial.sources).toHaveLength(3)
     expect(
@@ -103,7 +103,7 @@ describe('the sample cluster', () => {
     ).toBeGreaterThan(50)
     const times = initial.entries.slice(0, 60).map(entry => (entry.type === 'line' ? entry.time : ''))
     expect(times).toEqual([...times].sort())
-    const later = await until(({ buffered }) => buffered > initial.buffered)
+    const later = await until(({ bufferedCount }) => bufferedCount > initial.bufferedCount)
     expect(new Set(later.entries.map(({ seq }) => seq)).size).toBe(later.entries.length)
     const saved = await engine.handlers['logs.save'](
       { session, isFiltered: false, hasTimes: true, hasSources: true, path: path.join(home, 'web.log') },
@@ -148,29 +148,31 @@ describe('the sample cluster', () => {
     ['search', 'Java', /^\S+ \S+\s+(?:INFO|WARN|ERROR) 1 --- \[search\]|^java|^\t|^Caused by/],
   ])('%s writes %s', async (name, _format, pattern) => {
     const { until } = follow(sampleEntry.id, selectorTarget('shop', `app.kubernetes.io/name=${name}`))
-    const frame = await until(({ buffered }) => buffered >= 40)
+    const frame = await until(({ bufferedCount }) => bufferedCount >= 40)
     expect(textsOf(frame).every(text => pattern.test(text))).toBe(true)
   })
 
   it('parses colors and klog lines', async () => {
     const agent = follow(sampleEntry.id, selectorTarget('platform', 'app.kubernetes.io/name=log-agent'))
-    const colored = await agent.until(({ buffered }) => buffered >= 30)
+    const colored = await agent.until(({ bufferedCount }) => bufferedCount >= 30)
     expect(
       colored.entries.some(entry => entry.type === 'line' && entry.spans.some(({ color }) => color === 2)),
     ).toBe(true)
     expect(textsOf(colored).join()).not.toContain('\u001b')
     const guard = follow(sampleEntry.id, deployment('platform', 'policy-guard'))
-    expect((await guard.until(({ buffered }) => buffered >= 20)).levels.none).toBeUndefined()
+    expect((await guard.until(({ bufferedCount }) => bufferedCount >= 20)).levels.none).toBeUndefined()
   })
 
   it('shows the stack trace and previous log of a crash-looping container', async () => {
     const target = deployment('payments', 'fraud-check')
     const { until } = follow(sampleEntry.id, target)
-    const frame = await until(({ sources, buffered }) => sources[0]?.phase === 'waiting' && buffered > 0)
+    const frame = await until(
+      ({ sources, bufferedCount }) => sources[0]?.phase === 'waiting' && bufferedCount > 0,
+    )
     expect(textsOf(frame).join('\n')).toContain('java.io.FileNotFoundException: /models/v7/weights.bin')
     expect(frame.sources[0]?.reason?.message).toContain('CrashLoopBackOff')
     const previous = follow(sampleEntry.id, target, { previous: true })
-    await previous.until(({ sources, buffered }) => sources[0]?.phase === 'ended' && buffered > 0)
+    await previous.until(({ sources, bufferedCount }) => sources[0]?.phase === 'ended' && bufferedCount > 0)
   })
 
   it('reports a container that is waiting on ImagePullBackOff', async () => {
@@ -183,7 +185,7 @@ describe('the sample cluster', () => {
   })
 
   it('reports an object that has no Pods or does not exist', async () => {
-    const service = follow(sampleEntry.id, {
+    const configMap = follow(sampleEntry.id, {
       type: 'object',
       ref: {
         resource: { group: '', version: 'v1', resource: 'configmaps' },
@@ -191,7 +193,7 @@ describe('the sample cluster', () => {
         name: 'coredns',
       },
     })
-    const frame = await service.until(({ problems }) => problems.length > 0)
+    const frame = await configMap.until(({ problems }) => problems.length > 0)
     expect(frame.problems[0]?.message).toMatch(/has no label selector|was not found/)
     const missing = follow(sampleEntry.id, deployment('shop', 'none'))
     expect((await missing.until(({ problems }) => problems.length > 0)).problems[0]?.message).toContain(
@@ -276,15 +278,15 @@ describe('snapshots', () => {
       previous: true,
       containers: ['app'],
     })
-    expect(textsOf(await previous.until(({ buffered }) => buffered === 1))).toEqual(['before'])
+    expect(textsOf(await previous.until(({ bufferedCount }) => bufferedCount === 1))).toEqual(['before'])
   })
 
   it('splits kubectl cluster-info logs by container', async () => {
-    const part = (container: string, text: string): string =>
+    const logSection = (container: string, text: string): string =>
       `==== START logs for container ${container} of pod shop/web ====\n${text}==== END logs for container ${container} of pod shop/web ====\n`
     const context = await openSnapshot('cluster-info', {
       'shop/pods.json': podJson('web', ['app', 'proxy']),
-      'shop/web/logs.txt': part('app', 'a1\na2\na3\n') + part('proxy', 'p1\n'),
+      'shop/web/logs.txt': logSection('app', 'a1\na2\na3\n') + logSection('proxy', 'p1\n'),
     })
     const { until } = follow(context, selectorTarget('shop', ''), { tail: 2 })
     const frame = await until(

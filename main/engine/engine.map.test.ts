@@ -35,7 +35,7 @@ describe('object map', () => {
 
   it('shows children, references and dependents, and separates own health from descendant health', async () => {
     const context = await open(web)
-    const watches = engine.watches.openCount
+    const openCountBefore = engine.watches.openCount
     const map = await objectMap(context, 'Deployment/web')
     expect(edges(map)).toEqual([
       'Deployment/web owns ReplicaSet/web-1',
@@ -52,11 +52,13 @@ describe('object map', () => {
       descendantHealth: 'degraded',
       cause: { title: 'Container app of Deployment web keeps crashing' },
     })
-    expect(engine.watches.openCount).toBe(watches)
+    expect(engine.watches.openCount).toBe(openCountBefore)
 
-    const pod = edges(await objectMap(context, 'Pod/web-1-2'))
-    expect(pod).toContain('Deployment/web owns ReplicaSet/web-1')
-    expect(pod.filter(edge => edge.startsWith('ReplicaSet'))).toEqual(['ReplicaSet/web-1 owns Pod/web-1-2'])
+    const podEdges = edges(await objectMap(context, 'Pod/web-1-2'))
+    expect(podEdges).toContain('Deployment/web owns ReplicaSet/web-1')
+    expect(podEdges.filter(edge => edge.startsWith('ReplicaSet'))).toEqual([
+      'ReplicaSet/web-1 owns Pod/web-1-2',
+    ])
     expect(edges(await objectMap(context, 'ConfigMap/env'))).toEqual(['Deployment/web reads ConfigMap/env'])
   })
 
@@ -130,26 +132,29 @@ describe('object map', () => {
 })
 
 describe('namespace map', () => {
-  const helm = { 'meta.helm.sh/release-name': 'checkout', 'meta.helm.sh/release-namespace': 'shop' }
-  const tracked = (name: string) => ({
+  const helmAnnotations = {
+    'meta.helm.sh/release-name': 'checkout',
+    'meta.helm.sh/release-namespace': 'shop',
+  }
+  const argoAnnotations = (name: string) => ({
     'argocd.argoproj.io/tracking-id': `search:apps/Deployment:shop/${name}`,
   })
-  const flux = {
+  const fluxLabels = {
     'kustomize.toolkit.fluxcd.io/name': 'blog',
     'kustomize.toolkit.fluxcd.io/namespace': 'flux-system',
   }
   const items = [
     ...deployment('api', [crashing, crashing, running], {
-      annotations: helm,
+      annotations: helmAnnotations,
       spec: podSpecWithEnvFrom('a', 'b', 'shared'),
     }),
     ...deployment('search', [running], {
-      annotations: tracked('search'),
+      annotations: argoAnnotations('search'),
       spec: podSpecWithEnvFrom('shared'),
     }),
-    ...deployment('copy', [running], { annotations: tracked('search') }),
-    ...deployment('blog', [running], { labels: flux }),
-    ...['a', 'b'].map(name => object(`ConfigMap/${name}`, { annotations: helm })),
+    ...deployment('copy', [running], { annotations: argoAnnotations('search') }),
+    ...deployment('blog', [running], { labels: fluxLabels }),
+    ...['a', 'b'].map(name => object(`ConfigMap/${name}`, { annotations: helmAnnotations })),
     object('ConfigMap/hook', { labels: { 'app.kubernetes.io/instance': 'checkout' } }),
     object('ConfigMap/checkout-migrate', { annotations: { 'helm.sh/hook': 'pre-upgrade' } }),
     object('ConfigMap/shared', { labels: { 'app.kubernetes.io/instance': 'common' } }),
@@ -177,7 +182,7 @@ describe('namespace map', () => {
 
   it('puts a Service, Ingress and autoscaler without labels into the group of their workload', async () => {
     const context = await open([
-      ...deployment('web', [running], { annotations: helm }),
+      ...deployment('web', [running], { annotations: helmAnnotations }),
       object('Service/front', { spec: { selector: { app: 'web' } } }),
       object('Ingress/site', { spec: { defaultBackend: { service: { name: 'front' } } } }),
       object('HorizontalPodAutoscaler/h', {
@@ -228,9 +233,9 @@ describe('namespace map', () => {
       kind => !clusterScoped.test(kind) && kind !== 'EndpointSlice',
     )
     const context = await open(kinds.map(kind => object(`${kind}/malformed`, malformed)))
-    expect((await namespaceMap(context, { find: 'malformed' })).groups.flatMap(({ nodes }) => nodes)).toHaveLength(
-      kinds.length,
-    )
+    expect(
+      (await namespaceMap(context, { find: 'malformed' })).groups.flatMap(({ nodes }) => nodes),
+    ).toHaveLength(kinds.length)
   })
 })
 
@@ -243,16 +248,16 @@ describe('problems', () => {
         spec: { template: { metadata: { labels: {} }, spec: podSpec() } },
         status: { conditions: [{ type, status: 'True' }] },
       })
-    const failed = {
+    const failedStatus = {
       phase: 'Failed',
       containerStatuses: [{ name: 'app', state: { terminated: { exitCode: 1 } } }],
     }
-    const optional = podSpec({
+    const optionalVolumeSpec = podSpec({
       containers: [{ name: 'app', volumeMounts: [{ name: 'a' }] }],
       volumes: [{ name: 'a', configMap: { name: 'extra', optional: true } }],
     })
     const history = [
-      ...deployment('web', [running], { spec: optional }),
+      ...deployment('web', [running], { spec: optionalVolumeSpec }),
       ...deployment('scaled-down', [], { spec: podSpecWithEnvFrom('missing') }),
       object('Pod/evicted', {
         owner: 'ReplicaSet/web-1',
@@ -262,7 +267,7 @@ describe('problems', () => {
       object('Service/scaled-down', { spec: { selector: { app: 'scaled-down' } } }),
       object('CronJob/report'),
       job('old', 'Failed', 3),
-      object('Pod/old-x', { owner: 'Job/old', spec: podSpec(), status: failed }),
+      object('Pod/old-x', { owner: 'Job/old', spec: podSpec(), status: failedStatus }),
     ]
     expect(await problems(await open([...history, job('new', 'Complete', 2)], ['ConfigMap']))).toEqual([])
     expect(await problems(await open(history, ['ConfigMap']))).toMatchObject([

@@ -12,7 +12,7 @@ import { createEngine, type Engine } from './engine.ts'
 const home = mkdtempSync(join(tmpdir(), 'offline-'))
 const snapshot = join(home, 'cluster.json')
 const { signal } = new AbortController()
-const start = (): Promise<Engine> => createEngine({ host: 'serve', version: '0', env: { HOME: home } })
+const startEngine = (): Promise<Engine> => createEngine({ host: 'serve', version: '0', env: { HOME: home } })
 /** Class R cases depend only on API objects. Their expectations were recorded on a real API server. */
 const variants = readCases('core')
   // Case W27 is excluded because it calls an unreachable webhook.
@@ -24,7 +24,7 @@ let api: ApiClient
 beforeAll(async () => {
   const items = variants.flatMap(({ setup }) => setup)
   writeFileSync(snapshot, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
-  engine = await start()
+  engine = await startEngine()
   const context = await engine.snapshots.add([snapshot], { persist: true })
   engine.snapshots.setComplete(context, true)
   api = await engine.contexts.open(context)
@@ -60,14 +60,14 @@ it.each(variants)(
   '$title has the same verdicts offline as on the API server',
   async ({ setup, requests }) => {
     const batch = engine.traces.batch(api, { signal })
-    const written: unknown[] = [...setup]
+    const storedObjects: unknown[] = [...setup]
     try {
       for (const request of requests) {
         for (const object of request.before ?? []) batch.add(object)
         const operation = operations[request.operation]
         if (operation === undefined) continue
         const kind = api.find(request)?.kind
-        const stored = written.findLast(
+        const stored = storedObjects.findLast(
           item =>
             at(item, 'kind') === kind &&
             textAt(item, 'metadata', 'name') === request.name &&
@@ -79,7 +79,7 @@ it.each(variants)(
         expect.soft(trace.verdict, detail).toBe(isDenied ? 'denied' : 'allowed')
         if (isDenied || request.dryRun) continue
         batch.accept()
-        written.push(trace.objects.at(-1))
+        storedObjects.push(trace.objects.at(-1))
       }
     } finally {
       batch.close()
@@ -88,13 +88,13 @@ it.each(variants)(
 )
 
 it('persists assumeComplete, and lets a command override it without changing the settings', async () => {
-  const other = await start()
+  const secondEngine = await startEngine()
   try {
-    expect(other.snapshots.isComplete(api.context)).toBe(true)
-    other.snapshots.setComplete(api.context, false, { persist: false })
-    expect(other.snapshots.isComplete(api.context)).toBe(false)
-    expect(other.settings.get().snapshots).toMatchObject([{ assumeComplete: true }])
+    expect(secondEngine.snapshots.isComplete(api.context)).toBe(true)
+    secondEngine.snapshots.setComplete(api.context, false, { persist: false })
+    expect(secondEngine.snapshots.isComplete(api.context)).toBe(false)
+    expect(secondEngine.settings.get().snapshots).toMatchObject([{ assumeComplete: true }])
   } finally {
-    await other.close()
+    await secondEngine.close()
   }
 })

@@ -18,7 +18,7 @@ import {
 import { createEngine } from './engine.ts'
 
 const ca = new TestCa()
-const pair = ca.issue('IP:127.0.0.1,DNS:issuer.test')
+const keyPair = ca.issue('IP:127.0.0.1,DNS:issuer.test')
 let home: string
 let file: string
 let issuer: TestIssuer
@@ -29,8 +29,8 @@ beforeEach(async () => {
   // Runs after the engines close, because Windows cannot delete a folder with an open log file.
   onTestFinished(() => fs.rmSync(home, { recursive: true }))
   file = join(home, 'kubeconfig')
-  issuer = await new TestIssuer(pair).listen()
-  server = await new TestServer(pair).listen()
+  issuer = await new TestIssuer(keyPair).listen()
+  server = await new TestServer(keyPair).listen()
   writeKubeconfig()
 })
 afterEach(async () => {
@@ -84,19 +84,19 @@ test('a refresh does not reconnect, but a sign-in as someone else does', async (
   await session.request(getRequest('/version'))
   expect(issuer.refreshes).toBe(2)
   expect(engine.contexts.sessions.get()[0]?.entryChange).toBeUndefined()
-  const other = idToken(3600, 'joe')
-  writeKubeconfig({ 'id-token': other })
+  const otherUserToken = idToken(3600, 'joe')
+  writeKubeconfig({ 'id-token': otherUserToken })
   await engine.kubeconfig.reload()
-  await expect.poll(lastToken).toBe(other)
+  await expect.poll(lastToken).toBe(otherUserToken)
 })
 
 test('uses tokens that kubectl refreshed in the meantime', async () => {
   const { session } = await connect()
-  const fresh = idToken(3600)
+  const refreshedToken = idToken(3600)
   rejectToken(issuer.idToken)
-  writeKubeconfig({ 'id-token': fresh, 'refresh-token': 'from-kubectl' })
+  writeKubeconfig({ 'id-token': refreshedToken, 'refresh-token': 'from-kubectl' })
   await session.request(getRequest('/version'))
-  expect([issuer.refreshes, lastToken()]).toEqual([1, fresh])
+  expect([issuer.refreshes, lastToken()]).toEqual([1, refreshedToken])
 })
 
 test.each([

@@ -34,10 +34,10 @@ const groups = `apps discovery.k8s.io networking.k8s.io rbac.authorization.k8s.i
 const random = seededRandom(Number(process.env.GATEHOUSE_SEED ?? 1))
 const pattern = process.env.GATEHOUSE_FAULTS ?? (isSoak ? '' : null)
 const faults = (['forbid', 'outage', 'corrupt'] as const).flatMap(type => {
-  const all = (type === 'outage' ? groups : resources).map((target): Fault => ({ type, target }))
+  const candidates = (type === 'outage' ? groups : resources).map((target): Fault => ({ type, target }))
   return pattern === null
-    ? (all[Math.floor(random() * all.length)] ?? [])
-    : all.filter(({ target }) => new RegExp(pattern).test(`${type} ${target}`))
+    ? (candidates[Math.floor(random() * candidates.length)] ?? [])
+    : candidates.filter(({ target }) => new RegExp(pattern).test(`${type} ${target}`))
 })
 
 const runCli = warmCli()
@@ -109,7 +109,7 @@ function runProbes(isSnapshot: boolean, fault?: Fault): Promise<readonly ProbeRe
   })
 }
 
-const names = [
+const probeNames = [
   ...streamProbes.map(({ name }) => name),
   ...commandProbes.map(({ command }) => command.split(' ')[0]),
 ]
@@ -152,7 +152,11 @@ afterAll(async () => {
 it('covers or exempts every stream and command', () => {
   const streams = Object.entries(contract).flatMap(([name, { type }]) => (type === 'stream' ? name : []))
   const commands = createProgram().commands.map(command => command.name())
-  const covered = [...new Set(names), ...Object.values(exemptStreams).flat(), ...Object.keys(exemptCommands)]
+  const covered = [
+    ...new Set(probeNames),
+    ...Object.values(exemptStreams).flat(),
+    ...Object.keys(exemptCommands),
+  ]
   expect(covered.sort()).toEqual([...streams, ...commands].sort())
 })
 
@@ -160,9 +164,9 @@ it('returns a definite result for every probe when no fault is injected', async 
   const results = await fullCluster()
   const isDefinite = ([key, verdict]: [string, unknown]) =>
     key !== '0' && verdict != null && verdict !== 'unknown'
-  expect(names.filter((_, index) => !Object.entries(results[index]?.facts ?? {}).some(isDefinite))).toEqual(
-    [],
-  )
+  expect(
+    probeNames.filter((_, index) => !Object.entries(results[index]?.claims ?? {}).some(isDefinite)),
+  ).toEqual([])
   expect(resources.filter(resource => !objects.has(resource))).toEqual([])
 }, 180_000)
 
@@ -170,15 +174,15 @@ it.each(faults)(
   'does not contradict the full-data results: $type $target',
   async fault => {
     const isSnapshot = fault.type === 'corrupt'
-    const full = await (isSnapshot ? fullSnapshot() : fullCluster())
-    const reduced = await runProbes(isSnapshot, fault)
-    const mismatches = reduced.flatMap((result, index) =>
-      findContradictions(full[index] as ProbeResult, result)
+    const fullResults = await (isSnapshot ? fullSnapshot() : fullCluster())
+    const partialResults = await runProbes(isSnapshot, fault)
+    const mismatches = partialResults.flatMap((result, index) =>
+      findContradictions(fullResults[index] as ProbeResult, result)
         .slice(0, 2)
-        .map(text => `${names[index]}: ${text}`),
+        .map(text => `${probeNames[index]}: ${text}`),
     )
     expect(mismatches).toEqual([])
-    expect(reduced).not.toEqual(full)
+    expect(partialResults).not.toEqual(fullResults)
   },
   180_000,
 )

@@ -10,8 +10,8 @@ import { createEngine, type Engine } from './engine.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'read-only-'))
 const env = { HOME: home, USERPROFILE: home }
-const file = join(settingsFolder(env, process.platform), 'settings.json')
-const broken = '{\n  "protectedContexts": [],\n}\n'
+const settingsFile = join(settingsFolder(env, process.platform), 'settings.json')
+const invalidSettings = '{\n  "protectedContexts": [],\n}\n'
 const { signal } = new AbortController()
 let engine: Engine
 let server: TestServer
@@ -26,7 +26,7 @@ beforeAll(async () => {
   writeFileSync(join(home, 'kube/config'), JSON.stringify({ contexts, clusters: [{ name: 'c', cluster }] }))
   engine = await createEngine({ host: 'serve', version: '0', env, kubeconfig: join(home, 'link/config') })
 })
-beforeEach(() => writeFileSync(file, '{}'))
+beforeEach(() => writeFileSync(settingsFile, '{}'))
 afterAll(async () => {
   await engine.close()
   await server.close()
@@ -46,21 +46,21 @@ test('rejects a planned write while the settings are invalid, and accepts it onc
     signal,
   )
   const send = () => engine.handlers['writes.send']({ plan: plan.id, typed: '' }, signal)
-  writeFileSync(file, broken)
+  writeFileSync(settingsFile, invalidSettings)
   await expect(send()).rejects.toThrow('Repair the file')
   for (const entry of engine.kubeconfig.list.get().contexts)
-    expect(entry).toMatchObject({ isReadOnly: true, writeBlock: expect.stringContaining(file) })
+    expect(entry).toMatchObject({ isReadOnly: true, writeBlock: expect.stringContaining(settingsFile) })
   await engine.handlers['settings.change']({ theme: 'dark' }, signal)
-  expect(readFileSync(file, 'utf8')).toBe(broken)
+  expect(readFileSync(settingsFile, 'utf8')).toBe(invalidSettings)
   const read = { method: 'GET', path: '/api/v1/namespaces/shop/configmaps/guarded', purpose: 'read' } as const
   await expect(api.session.request(read)).rejects.toMatchObject({ body: { status: 404 } })
-  writeFileSync(file, '{}')
+  writeFileSync(settingsFile, '{}')
   await send()
   await expect.poll(async () => (await api.session.request(read)).status).toBe(200)
 })
 
 test.each([
-  ['the settings become invalid', broken],
+  ['the settings become invalid', invalidSettings],
   [
     'the context is marked read-only under its real path',
     JSON.stringify({ protectedIds: [`${join(home, 'kube/config')}#live-eu`] }),
@@ -68,7 +68,7 @@ test.each([
 ])('rejects a confirmed write on an open session after %s', async (_name, settings) => {
   const { session } = await engine.contexts.open(`${join(home, 'link/config')}#live-eu`)
   expect(session.isReadOnly).toBe(false)
-  writeFileSync(file, settings)
+  writeFileSync(settingsFile, settings)
   const write = { method: 'DELETE', path: '/api/v1/namespaces/shop', purpose: 'delete shop' } as const
   await expect(session.request({ ...write, consent: consentTo(write, write.purpose) })).rejects.toMatchObject(
     {

@@ -49,13 +49,13 @@ const gatewayApi = 'gateway.networking.k8s.io/v1'
 const denyAll = policy({}, 'store/default-deny')
 const allow = (port: number | string, from: object[] = fromEdge) =>
   policy({ ingress: [{ from, ports: [{ port }] }] })
-const neighborsOnly = allow(8080, [{ podSelector: {} }])
+const sameNamespaceOnly = allow(8080, [{ podSelector: {} }])
 const withIpBlock = (cidr: string, podIP: string) => [
   allow(8080, [{ ipBlock: { cidr } }]),
   { ...pod('edge/proxy', controllerLabels), status: { phase: 'Running', podIP } },
 ]
 const cloudIngress = ingress('site', 'alb')
-const admin = (action: string) =>
+const adminPolicy = (action: string) =>
   object('policy.networking.k8s.io/v1alpha1', 'AdminNetworkPolicy/guard', {
     priority: 1,
     subject: { namespaces: {} },
@@ -63,7 +63,7 @@ const admin = (action: string) =>
   })
 const route = (labels: object, weight = 1) => [
   cloudIngress,
-  neighborsOnly,
+  sameNamespaceOnly,
   pod('edge/proxy', labels),
   object(gatewayApi, 'Gateway/edge/public', {}),
   object(gatewayApi, 'HTTPRoute/edge/api', {
@@ -80,7 +80,7 @@ const envoyLabels = {
 it.concurrent.each([
   [
     'a rule for other Pods',
-    [denyAll, neighborsOnly],
+    [denyAll, sameNamespaceOnly],
     /^NetworkPolicy web cuts off Ingress site.*edge.*ingress rules/,
   ],
   ['a rule for the Service port', [allow(80)], /TCP 8080/],
@@ -96,13 +96,13 @@ it.concurrent.each([
   ],
   ['a port that no source can reach', [cloudIngress, allow(9090)], /No ingress rule allows TCP 8080/],
   ['a public ipBlock', withIpBlock('203.0.113.0/24', '10.1.0.7'), /TCP 8080/],
-  ['an admin policy', [admin('Deny'), allow(8080)], /^AdminNetworkPolicy guard/],
+  ['an admin policy', [adminPolicy('Deny'), allow(8080)], /^AdminNetworkPolicy guard/],
   ['a Gateway', route(gatewayLabels), /HTTPRoute api/],
   ['Envoy Gateway', route(envoyLabels), /HTTPRoute api/],
   ['two routes behind one policy', [denyAll, ingress('admin')], /Ingress admin/],
-])('reports one problem for %s', async (_, changes, text) => {
+])('reports one problem for %s', async (_, changes, pattern) => {
   expect((await problemsWith(changes)).map(({ title, detail }) => `${title}. ${detail}`)).toEqual([
-    expect.stringMatching(text),
+    expect.stringMatching(pattern),
   ])
 })
 
@@ -112,15 +112,15 @@ it.concurrent.each([
   ['a mesh tunnel', [allow(15_008)]],
   ['a private ipBlock', withIpBlock('192.168.0.0/24', '10.1.0.7')],
   ['an ipBlock and a public Pod address', withIpBlock('203.0.113.0/24', '198.51.100.7')],
-  ['an unknown controller and any allowed source', [cloudIngress, neighborsOnly]],
+  ['an unknown controller and any allowed source', [cloudIngress, sameNamespaceOnly]],
   ['a controller on the host network', [denyAll, pod('edge/proxy', controllerLabels, { hostNetwork: true })]],
   ['a backend on the host network', [denyAll, pod('store/web', { app: 'web' }, { hostNetwork: true })]],
-  ['one allowed controller of two', [neighborsOnly, pod('store/second', controllerLabels)]],
+  ['one allowed controller of two', [sameNamespaceOnly, pod('store/second', controllerLabels)]],
   [
     'one isolated Pod of two',
     [policy({ podSelector: { matchLabels: { v: '2' } } }), pod('store/canary', { app: 'web', v: '2' })],
   ],
-  ['an admin policy that allows', [denyAll, admin('Allow')]],
+  ['an admin policy that allows', [denyAll, adminPolicy('Allow')]],
   ['a Cilium policy', [denyAll, object('cilium.io/v2', 'CiliumNetworkPolicy/store/allow', {})]],
   ['a Calico policy', [denyAll, object('crd.projectcalico.org/v1', 'GlobalNetworkPolicy/allow', {})]],
   ['a malformed policy', [allow('8080')]],

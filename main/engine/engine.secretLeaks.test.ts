@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { formatTrace, tracesToJson } from '#main/cli/traceOutput.ts'
 import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
-import type { AuditView, OpenState, TraceQuery, TraceView } from '#shared/ipc/index.ts'
+import type { AuditView, StreamSource, TraceQuery, TraceView } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { createEngine, type Engine } from './engine.ts'
 
@@ -58,7 +58,7 @@ const traceQuery = (overrides: Partial<TraceQuery> = {}): TraceQuery => ({
 })
 
 async function waitForValue<Value>(
-  open: (notify: () => void) => OpenState<never, Value>,
+  open: (notify: () => void) => StreamSource<never, Value>,
   predicate: (value: Value) => boolean,
   beforeClose: (value: Value) => Promise<void> = async () => undefined,
 ): Promise<Value> {

@@ -102,14 +102,14 @@ async function handleRequest(request: IncomingMessage, response: ServerResponse)
   const { authorization = '' } = request.headers
   const credential = authorization.replace(/^\S+ /, '')
   const decoded = Buffer.from(credential, 'base64').toString('utf8')
-  const quoted = [credential, decoded, decoded.replace(/^[^:]*:/, '')].flatMap(text => [
+  const encodings = [credential, decoded, decoded.replace(/^[^:]*:/, '')].flatMap(text => [
     text,
     encodeURIComponent(text),
     Buffer.from(text).toString('hex'),
     Buffer.from(text).toString('base64'),
     JSON.stringify(text),
   ])
-  const message = `refused ${authorization}, encoded as ${quoted.join(' and ')}; cookie: a=b; session=${sessionCookie}`
+  const message = `refused ${authorization}, encoded as ${encodings.join(' and ')}; cookie: a=b; session=${sessionCookie}`
   const text = JSON.stringify({
     kind: 'Status',
     message,
@@ -306,10 +306,10 @@ beforeAll(async () => {
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   address = `https://127.0.0.1:${(server.address() as AddressInfo).port}`
   const file = join(folder, 'config')
-  const broken = join(folder, 'broken')
+  const invalidFile = join(folder, 'broken')
   writeFileSync(file, buildKubeconfig(createUsers()))
   writeFileSync(
-    broken,
+    invalidFile,
     `apiVersion: v1\nkind: Config\nusers:\n- name: x\n  user: {token: "${createMarker('broken file')}\n  a: [}\n`,
   )
   engine = await createEngine({
@@ -318,7 +318,7 @@ beforeAll(async () => {
     env: {
       HOME: folder,
       PATH: process.env.PATH,
-      KUBECONFIG: [file, broken].join(delimiter),
+      KUBECONFIG: [file, invalidFile].join(delimiter),
       SOME_API_TOKEN: createMarker('environment variable'),
     },
   })
@@ -332,7 +332,7 @@ afterAll(async () => {
 
 const signal = new AbortController().signal
 
-async function exercise(): Promise<void> {
+async function triggerCredentialErrors(): Promise<void> {
   const { handlers, contexts, kubeconfig } = engine
   await handlers['contexts.paste'](
     { text: buildKubeconfig([{ name: 'pasted', user: { token: createMarker('pasted token') } }]) },
@@ -440,7 +440,7 @@ async function collectOutputs(): Promise<ReadonlyMap<string, string>> {
 }
 
 test('does not leak credentials into the log, timings or support bundles in any encoding', async () => {
-  await exercise()
+  await triggerCredentialErrors()
   const texts = await collectOutputs()
   // Sanity check: an empty log would pass trivially.
   const log = texts.get('gatehouse.log') ?? ''
@@ -448,17 +448,17 @@ test('does not leak credentials into the log, timings or support bundles in any 
   expect(log).toContain('renderer')
   expect(log).toContain('refused')
   const leaks: string[] = []
-  let searches = 0
+  let searchCount = 0
   for (const [location, marker] of markers)
     for (const encoded of getEncodings(marker))
       for (const [name, text] of texts) {
-        searches++
+        searchCount++
         if (text.includes(encoded)) leaks.push(`${location} in ${name} as ${encoded.slice(0, 40)}`)
       }
   console.log(
     `figure bundle.secrets-found ${new Set(leaks.map(entry => entry.split(' in ')[0])).size}/${markers.size} credentials must 0/${markers.size}`,
   )
-  console.log(`figure bundle.searches ${searches} count must >=1000`)
+  console.log(`figure bundle.searches ${searchCount} count must >=1000`)
   expect(leaks).toEqual([])
 }, 30_000)
 
@@ -468,8 +468,16 @@ test('omits context, cluster, user, server and folder names from an anonymized b
   const preview = await handlers['diagnostics.prepareBundle']({ hideNames: true }, signal)
   for (const { name } of preview.files) {
     const text = await handlers['diagnostics.bundleFile']({ id: preview.id, name }, signal)
-    for (const hidden of [folder, 'Acme', 'execInvalidOutput', 'oidcWorks', 'byTokenFile', '/db"', '/shop/'])
-      expect(text, `${hidden} in ${name}`).not.toContain(hidden)
+    for (const sensitiveText of [
+      folder,
+      'Acme',
+      'execInvalidOutput',
+      'oidcWorks',
+      'byTokenFile',
+      '/db"',
+      '/shop/',
+    ])
+      expect(text, `${sensitiveText} in ${name}`).not.toContain(sensitiveText)
   }
   const fullBundle = await handlers['diagnostics.prepareBundle']({ hideNames: false }, signal)
   expect(

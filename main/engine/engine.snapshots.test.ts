@@ -11,14 +11,14 @@ let engine: Engine
 
 beforeEach(async () => {
   home = await mkdtemp(path.join(tmpdir(), 'gatehouse-engine-'))
-  engine = await start()
+  engine = await startEngine()
 })
 afterEach(async () => {
   await engine.close()
   await rm(home, { recursive: true, force: true })
 })
 
-function start(): Promise<Engine> {
+function startEngine(): Promise<Engine> {
   const env = {
     HOME: home,
     XDG_CONFIG_HOME: home,
@@ -41,12 +41,12 @@ const call = async (
 ) => {
   await engine.handlers[method]({ context }, new AbortController().signal)
 }
-const add = async (...paths: string[]): Promise<string> =>
+const addSnapshot = async (...paths: string[]): Promise<string> =>
   (await engine.handlers['snapshots.add']({ paths }, new AbortController().signal)).context
 
-const stateOf = (context: string): SessionState | undefined =>
+const sessionStateOf = (context: string): SessionState | undefined =>
   engine.contexts.sessions.get().find(session => session.context === context)
-const statusOf = (context: string) =>
+const snapshotStatusOf = (context: string) =>
   engine.snapshots.list.get().find(snapshot => snapshot.context === context)?.status
 
 async function waitUntil(predicate: () => boolean): Promise<void> {
@@ -62,59 +62,59 @@ const configMap = (name: string): string =>
   })
 
 it('opens a snapshot without blocking, then lists its objects', async () => {
-  const context = await add(await write('a.json', configMap('one')))
+  const context = await addSnapshot(await write('a.json', configMap('one')))
   expect(engine.kubeconfig.find(context)).toMatchObject({ name: 'a.json', origin: 'snapshot' })
   await call('contexts.open', context)
-  expect(stateOf(context)?.phase).toBe('connecting')
-  await waitUntil(() => stateOf(context)?.phase === 'ready')
-  expect(stateOf(context)).toMatchObject({ serverVersion: 'dump' })
+  expect(sessionStateOf(context)?.phase).toBe('connecting')
+  await waitUntil(() => sessionStateOf(context)?.phase === 'ready')
+  expect(sessionStateOf(context)).toMatchObject({ serverVersion: 'dump' })
   const api = engine.contexts.get(context)
   await waitUntil(() => api.discovery.get().readAt > 0)
   expect((await api.list({ group: '', version: 'v1', resource: 'configmaps' })).items).toMatchObject([
     { metadata: { name: 'one' } },
   ])
   await call('contexts.close', context)
-  expect([stateOf(context), statusOf(context)]).toEqual([undefined, { phase: 'closed' }])
+  expect([sessionStateOf(context), snapshotStatusOf(context)]).toEqual([undefined, { phase: 'closed' }])
 })
 
 it('cancels loading on close and rereads the files on reopen', async () => {
   const file = await write('a.json', configMap('one').repeat(50_000))
-  const context = await add(file)
+  const context = await addSnapshot(file)
   await call('contexts.open', context)
-  await waitUntil(() => statusOf(context)?.phase === 'reading')
+  await waitUntil(() => snapshotStatusOf(context)?.phase === 'reading')
   await call('contexts.close', context)
-  expect([stateOf(context), statusOf(context)]).toEqual([undefined, { phase: 'closed' }])
+  expect([sessionStateOf(context), snapshotStatusOf(context)]).toEqual([undefined, { phase: 'closed' }])
   await write('a.json', configMap('two'))
   await call('contexts.open', context)
-  await waitUntil(() => statusOf(context)?.phase === 'ready')
-  expect(statusOf(context)).toMatchObject({ objects: 1 })
+  await waitUntil(() => snapshotStatusOf(context)?.phase === 'ready')
+  expect(snapshotStatusOf(context)).toMatchObject({ objectCount: 1 })
 })
 
 it('marks an unreadable snapshot unreachable and reloads it on retry', async () => {
-  const context = await add(await write('a.json', 'plain text'))
+  const context = await addSnapshot(await write('a.json', 'plain text'))
   await call('contexts.open', context)
-  await waitUntil(() => stateOf(context)?.phase === 'unreachable')
-  expect(stateOf(context)?.reason?.message).toContain('No objects found in a.json')
+  await waitUntil(() => sessionStateOf(context)?.phase === 'unreachable')
+  expect(sessionStateOf(context)?.reason?.message).toContain('No objects found in a.json')
   await write('a.json', configMap('one'))
   await call('contexts.retry', context)
-  await waitUntil(() => stateOf(context)?.phase === 'ready')
+  await waitUntil(() => sessionStateOf(context)?.phase === 'ready')
 })
 
 it('persists snapshots across restarts, and closes them on removal', async () => {
-  const context = await add(await write('a.json', configMap('one')))
+  const context = await addSnapshot(await write('a.json', configMap('one')))
   await engine.close()
-  engine = await start()
+  engine = await startEngine()
   expect(engine.snapshots.list.get()).toMatchObject([{ context, status: { phase: 'closed' } }])
   await call('contexts.open', context)
-  await waitUntil(() => stateOf(context)?.phase === 'ready')
+  await waitUntil(() => sessionStateOf(context)?.phase === 'ready')
   await call('snapshots.remove', context)
-  expect([stateOf(context), engine.kubeconfig.find(context), engine.snapshots.list.get()]).toEqual([
+  expect([sessionStateOf(context), engine.kubeconfig.find(context), engine.snapshots.list.get()]).toEqual([
     undefined,
     null,
     [],
   ])
   await engine.close()
-  engine = await start()
+  engine = await startEngine()
   expect(engine.snapshots.list.get()).toEqual([])
 })
 
@@ -124,16 +124,16 @@ const corpus = path.join(
 )
 
 it.skipIf(!existsSync(corpus))('loads the policies and webhooks of the corpus', async () => {
-  const context = await add(corpus)
+  const context = await addSnapshot(corpus)
   await call('contexts.open', context)
-  await waitUntil(() => stateOf(context)?.phase === 'ready')
+  await waitUntil(() => sessionStateOf(context)?.phase === 'ready')
   const policies = engine.handlers['admission.policies']({ context }, () => undefined)
   const webhooks = engine.handlers['admission.webhooks']({ context }, () => undefined)
   let text = ''
   await waitUntil(() => {
-    const [first, second] = [policies.take(), webhooks.take()]
-    text += first === undefined ? '' : JSON.stringify(first)
-    text += second === undefined ? '' : JSON.stringify(second)
+    const [policyView, webhookView] = [policies.take(), webhooks.take()]
+    text += policyView === undefined ? '' : JSON.stringify(policyView)
+    text += webhookView === undefined ? '' : JSON.stringify(webhookView)
     return [
       'authorino-restrict-spec-fields',
       'default-pod-security-configurable',

@@ -26,7 +26,7 @@ function randomMarker(): string {
   return `Typed${randomBytes(9).toString('hex')}`
 }
 
-const configMap = (value: string, kind = 'ConfigMap') =>
+const manifest = (value: string, kind = 'ConfigMap') =>
   `apiVersion: v1\nkind: ${kind}\nmetadata: { name: example, namespace: shop }\n${kind === 'Secret' ? 'stringData' : 'data'}: { color: ${value} }\n`
 
 beforeAll(async () => {
@@ -34,11 +34,13 @@ beforeAll(async () => {
   engine = await createEngine({ host: 'serve', version: '0', env: { HOME: folder } })
   const api = await engine.contexts.open(context)
   await vi.waitFor(() => expect(api.discovery.get().readAt).toBeGreaterThan(0), waitOptions)
-  await write(configMap(markers.first))
-  await write(configMap(markers.second))
-  for (const text of [configMap(markers.draft), configMap(markers.secret, 'Secret')])
+  await write(manifest(markers.first))
+  await write(manifest(markers.second))
+  for (const text of [manifest(markers.draft), manifest(markers.secret, 'Secret')])
     await engine.handlers['writes.openDraft']({ context, ref: null, text }, signal)
-  await plan(`apiVersion: v1\nkind: Service\nmetadata: { name: example }\nspec: { type: ${markers.rejected} }\n`)
+  await plan(
+    `apiVersion: v1\nkind: Service\nmetadata: { name: example }\nspec: { type: ${markers.rejected} }\n`,
+  )
 }, 60_000)
 afterAll(async () => {
   await engine?.close()

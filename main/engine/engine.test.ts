@@ -39,16 +39,21 @@ test.skipIf(process.platform === 'win32')(
   'closes cleanly after the sample cluster fails to start',
   async () => {
     stubMissingTempDir()
-    const opening = expect(engine.contexts.open(sampleEntry.id)).rejects.toThrow(/nonexistent/)
+    const openFailure = expect(engine.contexts.open(sampleEntry.id)).rejects.toThrow(/nonexistent/)
     await expect(engine.close()).resolves.toBeUndefined()
-    await opening
+    await openFailure
     await expect(engine.close()).resolves.toBeUndefined()
   },
 )
 
 test('reports a failed login shell with the context list', async () => {
-  const other = await createEngine({ host: 'electron', version: '0', env: { HOME: folder }, shellEnv: null })
-  expect(other.kubeconfig.list.get().hasShellFailed).toBe(true)
+  const desktopEngine = await createEngine({
+    host: 'electron',
+    version: '0',
+    env: { HOME: folder },
+    shellEnv: null,
+  })
+  expect(desktopEngine.kubeconfig.list.get().hasShellFailed).toBe(true)
   expect(engine.kubeconfig.list.get().hasShellFailed).toBeUndefined()
-  await Promise.all([other.close(), engine.close()])
+  await Promise.all([desktopEngine.close(), engine.close()])
 })

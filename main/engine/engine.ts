@@ -203,7 +203,7 @@ async function createServices(options: EngineOptions) {
   const settingsFile = join(folder, 'settings.json')
   const settings = createSettings(settingsFile, { clock })
   const home = homeFolder(env)
-  const snapshots = createSnapshotStore(settings, home, log, context => contexts.close(context))
+  const snapshots = createSnapshotRegistry(settings, home, log, context => contexts.close(context))
   const extraContexts = new Observable<readonly ContextEntry[]>([sampleEntry, ...snapshots.entries.get()])
   snapshots.entries.subscribe(entries => extraContexts.set([sampleEntry, ...entries]))
   const kubeconfig = await createKubeconfig({
@@ -287,7 +287,7 @@ function createContextDeps(services: ContextServices) {
     openSession: (entry: ContextEntry, target: SessionTarget) =>
       bindSnapshotToSession(open(entry, target), snapshots),
     watchDiscovery: (api: ApiClient) => watchApiExtensions(api, watches, clock),
-    onBug: createErrorLogger(log, 'contexts'),
+    onInternalError: createErrorLogger(log, 'contexts'),
     ...createContextUsage(settings, clock),
   }
 }
@@ -311,7 +311,7 @@ function createViewHandlers(deps: Services, traces: Traces, openPort: Forwards['
       contextName: context => kubeconfig.find(context)?.name ?? context,
       contextLabel: context => kubeconfig.find(context)?.label ?? context,
       redact: (ref, object) => (isSecret(ref) ? maskSecret(object) : object),
-      onBug: createErrorLogger(log, 'tables'),
+      onInternalError: createErrorLogger(log, 'tables'),
       watchMetric: usage.watchMetric,
     }),
     ...createGraphHandlers({ ...deps, evidence: { reports, trace: admission.traceStalled } }),
@@ -342,7 +342,7 @@ function createPlanImpactHandlers(deps: Services, writes: Writes) {
 /** Logs, terminals, port forwards and file transfers. */
 function createStreams(services: Services) {
   const { log, home, folder, kubeconfig } = services
-  const deps = { ...services, onBug: createErrorLogger(log, 'streams') }
+  const deps = { ...services, onInternalError: createErrorLogger(log, 'streams') }
   const logs = createLogs(deps)
   const terminals = createTerminals(deps)
   const forwards = createForwards(deps)
@@ -398,14 +398,14 @@ function createWriteServices(
       } as const
       return operations['operations.plan']({ context, targets: [...refs], operation }, signal)
     },
-    onBug: createErrorLogger(log, 'writes'),
+    onInternalError: createErrorLogger(log, 'writes'),
   })
   const operations = createOperationHandlers({ ...deps, writes })
   const explorer = createExplorerHandlers({
     ...deps,
     writes,
     contextName,
-    onBug: createErrorLogger(log, 'explorer'),
+    onInternalError: createErrorLogger(log, 'explorer'),
   })
   const { paths, clear } = writes
   return {
@@ -415,12 +415,12 @@ function createWriteServices(
       ...writes.handlers,
       ...operations,
       ...explorer,
-      ...createCompareHandlers({ ...deps, writes, onBug: createErrorLogger(log, 'compare') }),
+      ...createCompareHandlers({ ...deps, writes, onInternalError: createErrorLogger(log, 'compare') }),
     },
   }
 }
 
-function createSnapshotStore(
+function createSnapshotRegistry(
   settings: SettingsStore,
   home: string,
   log: Log,
@@ -463,6 +463,6 @@ function getBundleContexts(kubeconfig: Kubeconfig, contexts: Contexts): readonly
     entry,
     session: sessions.get(entry.id) ?? null,
     discovery: sessions.has(entry.id) ? contexts.get(entry.id).discovery.get() : null,
-    figures: statsByContext.get(entry.id) ?? null,
+    connectionStats: statsByContext.get(entry.id) ?? null,
   }))
 }

@@ -167,9 +167,12 @@ describe('formatAddress and parseAddress', () => {
       tab: 'summary',
     },
   ]
-  it.each(addresses.map(address => [formatAddress(address), address] as const))('round-trips %s', (text, address) => {
-    expect(parseAddress(text)).toEqual(address)
-  })
+  it.each(addresses.map(address => [formatAddress(address), address] as const))(
+    'round-trips %s',
+    (text, address) => {
+      expect(parseAddress(text)).toEqual(address)
+    },
+  )
 })
 
 describe('parseAddress', () => {

@@ -27,5 +27,7 @@ it.each(cases)('round-trips compare parameters: %#', params => {
 })
 
 it('ignores invalid object references and tabs', () => {
-  expect(parseCompareParams(new URLSearchParams('before=a|b&after=|||&tab=invalid'))).toEqual(defaultCompareParams)
+  expect(parseCompareParams(new URLSearchParams('before=a|b&after=|||&tab=invalid'))).toEqual(
+    defaultCompareParams,
+  )
 })

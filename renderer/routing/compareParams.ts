@@ -32,11 +32,11 @@ export const defaultCompareParams: CompareParams = {
 }
 
 export function formatCompareParams({ tab, before, after, other, kind, path }: CompareParams): string {
-  const side = (name: string, { context, ref }: ComparedObject) => ({
+  const formatSide = (name: string, { context, ref }: ComparedObject) => ({
     [`${name}In`]: context,
     [name]: ref && formatRef(ref),
   })
-  const sides = { ...side('before', before), ...side('after', after) }
+  const sides = { ...formatSide('before', before), ...formatSide('after', after) }
   return toQueryString({ tab: tab !== defaultCompareParams.tab && tab, ...sides, other, kind, path })
 }
 

@@ -7,12 +7,12 @@ import {
   parseLogParams,
 } from './logParams.ts'
 
-const pod = 'kind=/v1/pods&ns=shop&name=web-0'
+const podQuery = 'kind=/v1/pods&ns=shop&name=web-0'
 
 it('ignores invalid parameters', () => {
-  const bad =
+  const invalidQuery =
     'tail=-1&since=0&around=1000&level=invalid&time=invalid&column=&findPattern=1&field=is:status&field=like:a:b&field=is:%25E0:x&container=&follow=yes'
-  expect(parseLogParams(new URLSearchParams(`${pod}&${bad}`))).toEqual({
+  expect(parseLogParams(new URLSearchParams(`${podQuery}&${invalidQuery}`))).toEqual({
     target: {
       type: 'object',
       ref: { resource: { group: '', version: 'v1', resource: 'pods' }, namespace: 'shop', name: 'web-0' },

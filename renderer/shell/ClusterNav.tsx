@@ -173,15 +173,15 @@ interface GroupProps {
 }
 
 function Group({ title, hasCurrent, isForcedOpen = false, children }: GroupProps) {
-  const [toggled, setToggled] = useState<boolean | null>(null)
-  const isOpen = isForcedOpen || (toggled ?? hasCurrent)
+  const [openOverride, setOpenOverride] = useState<boolean | null>(null)
+  const isOpen = isForcedOpen || (openOverride ?? hasCurrent)
   return (
     <li>
       <button
         type="button"
         className={styles.group}
         aria-expanded={isOpen}
-        onClick={() => setToggled(!isOpen)}
+        onClick={() => setOpenOverride(!isOpen)}
         title={title}
       >
         <Icon name={isOpen ? 'chevronDown' : 'chevronRight'} />
@@ -204,7 +204,7 @@ function KindItem({ kind, icon, context, address, discovery }: KindItemProps) {
   const isCurrent = isCurrentKind(kind, address)
   const status = useSnapshot(context)?.status
   const title = joinParts(pluralOf(kind), getGroupIfAmbiguous(discovery.resources, kind))
-  const hasCount = stats !== null && stats.contexts <= 1 && stats.liveness.state !== 'absent'
+  const hasCount = stats !== null && stats.contextCount <= 1 && stats.liveness.state !== 'absent'
   return (
     <NavItem
       context={context}

@@ -42,7 +42,7 @@ function Search({ onClose, ...source }: PaletteProps) {
     if (currentAddress() !== previousAddress || /^(Views|Kinds|Objects)$/.test(item.group)) requestViewFocus()
   }
   const palette = usePalette(source, run)
-  const { text, items, selected: selectedIndex } = palette
+  const { text, items, selectedIndex } = palette
   useEffect(() => {
     document.getElementById(`${id}${selectedIndex}`)?.scrollIntoView({ block: 'nearest' })
   }, [id, selectedIndex])
@@ -54,7 +54,7 @@ function Search({ onClose, ...source }: PaletteProps) {
     event.preventDefault()
   }
   // An input drops line breaks, which the error parser needs to find line prefixes.
-  const insert = (event: SyntheticEvent<HTMLInputElement>, data: string) => {
+  const insertMultilineError = (event: SyntheticEvent<HTMLInputElement>, data: string) => {
     if (!data.includes('\n') || findDenials(data).length === 0) return
     event.preventDefault()
     event.currentTarget.setRangeText(data.trim().replace(/\r?\n/g, '↵'))
@@ -78,8 +78,8 @@ function Search({ onClose, ...source }: PaletteProps) {
           // biome-ignore lint/a11y/noAutofocus: this is the only input in a modal dialog
           autoFocus
           value={text}
-          onPaste={event => insert(event, event.clipboardData.getData('text'))}
-          onBeforeInput={event => insert(event, event.data)}
+          onPaste={event => insertMultilineError(event, event.clipboardData.getData('text'))}
+          onBeforeInput={event => insertMultilineError(event, event.data)}
           onChange={event => palette.setText(event.target.value)}
           onKeyDown={onKeyDown}
         />

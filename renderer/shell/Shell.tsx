@@ -132,15 +132,15 @@ function useAppearance(): void {
   }, [theme, density])
 }
 
-let hasChecked = false
+let hasCheckedForKubeconfig = false
 
 /** Opens the sample cluster at startup if the machine has no kubeconfig. */
 function useSampleWithoutKubeconfig(open: ReturnType<typeof useOpenContext>['open']): void {
   const list = useContextList()
   const address = useAddress()
   useEffect(() => {
-    if (list === null || hasChecked) return
-    hasChecked = true
+    if (list === null || hasCheckedForKubeconfig) return
+    hasCheckedForKubeconfig = true
     const sample = list.contexts.find(({ origin }) => origin === 'sample')
     const hasOthers = list.contexts.some(({ origin }) => origin !== 'sample')
     const hasFiles = list.files.some(

@@ -50,20 +50,20 @@ function ContextMode({ context }: ContextProps) {
 
 /** Counts running terminals and port forwards in all contexts. Each count opens the dock. */
 function DockCounts() {
-  const terminals = countActiveTerminals(useTerminals())
-  const forwards = countActiveForwards(useForwards())
+  const terminalCount = countActiveTerminals(useTerminals())
+  const forwardCount = countActiveForwards(useForwards())
   const unreadCount = useDock(state => state.unread.size)
   const isOpen = useDock(state => state.isOpen)
   return (
     <>
-      {terminals > 0 && (
+      {terminalCount > 0 && (
         <button type="button" className={styles.dockButton} onClick={() => showInDock('terminal')}>
-          {pluralize(terminals, 'terminal')}
+          {pluralize(terminalCount, 'terminal')}
         </button>
       )}
-      {forwards > 0 && (
+      {forwardCount > 0 && (
         <button type="button" className={styles.dockButton} onClick={() => showInDock('forwards')}>
-          {pluralize(forwards, 'port forward')}
+          {pluralize(forwardCount, 'port forward')}
         </button>
       )}
       {unreadCount > 0 && !isOpen && (

@@ -68,7 +68,10 @@ describe('resolveLink', () => {
   })
 
   it('rejects unknown contexts and invalid addresses', () => {
-    expect(resolveLink(podsUrl('missing'), contexts, openContexts())).toEqual({ type: 'notFound', name: 'missing' })
+    expect(resolveLink(podsUrl('missing'), contexts, openContexts())).toEqual({
+      type: 'notFound',
+      name: 'missing',
+    })
     expect(resolveLink('#/c/prod/x/y', contexts, openContexts())).toEqual({ type: 'notFound', name: null })
   })
 

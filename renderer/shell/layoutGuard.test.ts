@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest'
 import { LayoutGuard } from './layoutGuard.ts'
 
 /** Creates a guard and reports each settings problem to it in order. `undefined` means no problem. */
-function guardAfter(...reasons: (string | undefined)[]) {
+function createGuard(...reasons: (string | undefined)[]) {
   const cancel = vi.fn()
   const read = vi.fn((_onRead: () => void) => cancel)
   const guard = new LayoutGuard(read)
@@ -15,20 +15,20 @@ it.each([
   ['WritesBlocked', 'InvalidValues'],
   ['InvalidValues', undefined],
 ])('saves only after merging the saved layout when %s becomes %s', (before, after) => {
-  const { guard, read } = guardAfter(before, after)
+  const { guard, read } = createGuard(before, after)
   expect(guard.canSave).toBe(false)
   read.mock.lastCall?.[0]()
   expect(guard.canSave).toBe(true)
 })
 
 it('keeps saving while the file is readable', () => {
-  const { guard, read } = guardAfter(undefined, 'NotSaved', undefined, 'InvalidValues')
+  const { guard, read } = createGuard(undefined, 'NotSaved', undefined, 'InvalidValues')
   expect(guard.canSave).toBe(true)
   expect(read).not.toHaveBeenCalled()
 })
 
 it('cancels the merge if the file breaks again', () => {
-  const { guard, cancel } = guardAfter('WritesBlocked', undefined, 'WritesBlocked')
+  const { guard, cancel } = createGuard('WritesBlocked', undefined, 'WritesBlocked')
   expect(cancel).toHaveBeenCalledOnce()
   expect(guard.canSave).toBe(false)
 })

@@ -11,18 +11,18 @@ export function lazyView<Props extends object>(
   let Loaded: FunctionComponent<Props> | undefined
   // biome-ignore lint/correctness/noComponentHookFactories: called once for each view, when the module loads
   return function LazyView(props: Props): ReactNode {
-    const [, setState] = useState({})
+    const [, rerender] = useState({})
     const needsLoad = Loaded === undefined
     useEffect(() => {
       if (!needsLoad) return
       load().then(
         component => {
           Loaded = component
-          setState({})
+          rerender({})
         },
         // An error thrown by an updater reaches the error boundary.
         (error: unknown) =>
-          setState(() => {
+          rerender(() => {
             throw error
           }),
       )

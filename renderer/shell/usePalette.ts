@@ -14,7 +14,7 @@ interface PaletteState {
   readonly text: string
   readonly items: readonly PaletteItem[]
   /** -1 if there are no items. */
-  readonly selected: number
+  readonly selectedIndex: number
   readonly search: ObjectSearch
   /** Null unless the text is an error message. */
   readonly errorNotes: readonly string[] | null
@@ -42,35 +42,39 @@ export function usePalette(source: PaletteSource, run: (item: PaletteItem) => vo
   const [{ text, typedAt }, setInput] = useState({ text: '', typedAt: 0 })
   const [selection, setSelection] = useState<Selection | null>(null)
   const [isWaiting, setIsWaiting] = useState(false)
-  const pasted = usePastedError(source.context, text.replaceAll('↵', '\n'))
+  const pastedError = usePastedError(source.context, text.replaceAll('↵', '\n'))
   const commands = usePaletteItems(source, text)
-  const isCommand = text.length <= maxCommandLength
+  const canBeCommand = text.length <= maxCommandLength
   const commandMatches = useMemo(
-    () => (isCommand ? findBestMatches(commands, text, maxItems) : []),
-    [commands, text, isCommand],
+    () => (canBeCommand ? findBestMatches(commands, text, maxItems) : []),
+    [commands, text, canBeCommand],
   )
   const isExact = isExactMatch(commandMatches[0], text)
   const delayMs = isWaiting ? 0 : isExact ? searchDelayAfterExactMatchMs : searchDelayMs
-  const search = useObjectSearch(source.context, pasted === null ? text : '', delayMs)
+  const search = useObjectSearch(source.context, pastedError === null ? text : '', delayMs)
   const ranked = useMemo(
     () => findBestMatches([...commandMatches, ...search.items], text, maxItems),
     [commandMatches, search.items, text],
   )
   const isTruncated = ranked.length === maxItems || (search.results?.total ?? 0) > search.items.length
-  const items = stabilizeOrder([...(pasted?.items ?? []), ...ranked], selection?.seen ?? [], isTruncated)
-  const selectionIndex = items.findIndex(({ id }) => id === selection?.id)
-  const selected = selectionIndex >= 0 || items.length === 0 ? selectionIndex : 0
+  const items = stabilizeOrder([...(pastedError?.items ?? []), ...ranked], selection?.seen ?? [], isTruncated)
+  const userChoiceIndex = items.findIndex(({ id }) => id === selection?.id)
+  const selectedIndex = userChoiceIndex >= 0 || items.length === 0 ? userChoiceIndex : 0
   // Objects that matched the previous text stay visible for a moment, but Enter must not open them.
   const target =
-    selectionIndex >= 0
-      ? items[selectionIndex]
-      : pasted === null && search.results === null
+    userChoiceIndex >= 0
+      ? items[userChoiceIndex]
+      : pastedError === null && search.results === null
         ? commandMatches[0]
         : items[0]
   const isFinal =
-    selectionIndex >= 0 || isExact || text.trim() === '' || search.error !== '' || search.results?.isBestFinal
-  const remainingMs = (): number => {
-    if (pasted !== null) return pasted.hasLocalCause ? 0 : Number.POSITIVE_INFINITY
+    userChoiceIndex >= 0 ||
+    isExact ||
+    text.trim() === '' ||
+    search.error !== '' ||
+    search.results?.isBestFinal
+  const getRemainingMs = (): number => {
+    if (pastedError !== null) return pastedError.hasLocalCause ? 0 : Number.POSITIVE_INFINITY
     return isFinal ? 0 : typedAt + getEnterDelayMs(target, text) - performance.now()
   }
   const finish = (): void => {
@@ -78,7 +82,7 @@ export function usePalette(source: PaletteSource, run: (item: PaletteItem) => vo
     if (target !== undefined) run(target)
   }
   useEffect(() => {
-    const waitMs = remainingMs()
+    const waitMs = getRemainingMs()
     if (!isWaiting || waitMs === Number.POSITIVE_INFINITY) return
     const timer = setTimeout(finish, waitMs)
     return () => clearTimeout(timer)
@@ -86,9 +90,9 @@ export function usePalette(source: PaletteSource, run: (item: PaletteItem) => vo
   return {
     text,
     items,
-    selected,
+    selectedIndex,
     search,
-    errorNotes: pasted?.notes ?? null,
+    errorNotes: pastedError?.notes ?? null,
     isWaiting,
     setText: next => {
       setInput({ text: next, typedAt: performance.now() })
@@ -102,7 +106,7 @@ export function usePalette(source: PaletteSource, run: (item: PaletteItem) => vo
       setIsWaiting(false)
     },
     submit: () => {
-      const mustWait = pasted === null ? remainingMs() > 0 : target === undefined
+      const mustWait = pastedError === null ? getRemainingMs() > 0 : target === undefined
       if (mustWait) setIsWaiting(true)
       else finish()
     },

@@ -32,7 +32,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
     denials.length > 0 && contexts.length > 0 ? { contexts, text, namespace: '' } : null
   const currentStream = useStream('admission.causes', toParams(context === null ? [] : [context]))
   const currentCauses = currentStream.value?.[0]?.causes ?? []
-  const isAbsent = (index: number): boolean =>
+  const hasNoLocalCause = (index: number): boolean =>
     context === null ||
     currentStream.error !== null ||
     ['missing', 'unknown'].includes(currentCauses[index]?.state ?? '')
@@ -40,7 +40,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
   const order = [...denials.keys()].sort(
     (a, b) => Number(denials[a]?.isWarning) - Number(denials[b]?.isWarning),
   )
-  const otherParams = toParams(order.some(isAbsent) ? readyContexts.filter(id => id !== context) : [])
+  const otherParams = toParams(order.some(hasNoLocalCause) ? readyContexts.filter(id => id !== context) : [])
   const otherStream = useStream('admission.causes', otherParams)
   if (denials.length === 0)
     return looksLikeError(text)
@@ -61,7 +61,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
   const isLoadingCurrent = context !== null && currentStream.error === null && isPending(currentStream.value)
   const isLoadingOthers = otherParams !== null && otherStream.error === null && isPending(otherStream.value)
   if (isLoadingCurrent) return { items: [], notes: ['Looking up the cause…'], hasLocalCause: false }
-  const otherItems = (otherStream.value ?? []).flatMap(entry => toItems(entry, order.filter(isAbsent)))
+  const otherItems = (otherStream.value ?? []).flatMap(entry => toItems(entry, order.filter(hasNoLocalCause)))
   const rootCauses = denials
     .flatMap((denial, index) => (isMalfunction(denial) && currentCauses[index]?.targets) || [])
     .flatMap(({ object }) => findProblemsForObject(problems, object))
@@ -79,7 +79,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
     ...order.map(index => currentCauses[index]?.note),
     otherStream.error?.message,
     isLoadingOthers && 'Searching the other open contexts…',
-    order.some(isAbsent) &&
+    order.some(hasNoLocalCause) &&
       !isLoadingOthers &&
       otherItems.length === 0 &&
       'If the error came from another cluster, open its context and paste the error again.',

@@ -7,8 +7,8 @@ import { layoutOf, type WindowLayout } from '#shared/ipc/index.ts'
 import { LayoutGuard } from './layoutGuard.ts'
 
 const windowIndex = create<number | null>()(() => null)
-const pageKey = 'gatehouse.page'
-let page: string | undefined
+const pageIdKey = 'gatehouse.page'
+let pageId: string | undefined
 
 const repairListeners = new Set<(layout: WindowLayout) => void>()
 
@@ -37,17 +37,17 @@ export function onLayoutRepaired(listener: (layout: WindowLayout) => void): () =
 
 /** Stores the ID in sessionStorage only during a reload, so duplicated tabs do not inherit it. */
 function initPageId(): string {
-  const id = sessionStorage.getItem(pageKey) ?? crypto.randomUUID()
-  sessionStorage.removeItem(pageKey)
-  window.addEventListener('pagehide', () => sessionStorage.setItem(pageKey, id))
-  window.addEventListener('pageshow', () => sessionStorage.removeItem(pageKey))
+  const id = sessionStorage.getItem(pageIdKey) ?? crypto.randomUUID()
+  sessionStorage.removeItem(pageIdKey)
+  window.addEventListener('pagehide', () => sessionStorage.setItem(pageIdKey, id))
+  window.addEventListener('pageshow', () => sessionStorage.removeItem(pageIdKey))
   return id
 }
 
 /** Tracks the index under which this window saves its layout. */
 export function useWindowIndex(): void {
-  page ??= initPageId()
-  const { value } = useStream('host.window', { page })
+  pageId ??= initPageId()
+  const { value } = useStream('host.window', { page: pageId })
   useEffect(() => windowIndex.setState(value, true), [value])
   const problem = useSettingsProblem()
   useEffect(() => guard.onProblemChange(problem?.reason), [problem])

@@ -1,6 +1,6 @@
-import { type Checked, check } from './check/checker.ts'
+import { type CheckedExpr, check } from './check/checker.ts'
 import type { Declarations, TypeProvider } from './check/declarations.ts'
-import { isSameType, type Type, types, typeText } from './check/types.ts'
+import { formatRuntimeType, isSameType, type Type, types } from './check/types.ts'
 import { validate } from './check/validators.ts'
 import { comprehensionLibrary } from './libraries/comprehensions.ts'
 import { conversionLibrary } from './libraries/conversions.ts'
@@ -9,7 +9,13 @@ import { crossTypeOverloads, operatorLibrary } from './libraries/operators.ts'
 import { optionalLibrary } from './libraries/optionals.ts'
 import { standardStringLibrary } from './libraries/standardStrings.ts'
 import { timeLibrary } from './libraries/times.ts'
-import { type Activation, CancellationError, CostMeter, type Observed, type Step } from './run/frame.ts'
+import {
+  type Activation,
+  CancellationError,
+  CostMeter,
+  type NodeObservation,
+  type Step,
+} from './run/frame.ts'
 import { type FunctionDefinition, FunctionTable } from './run/functions.ts'
 import { plan } from './run/plan.ts'
 import { PlanError } from './run/planned.ts'
@@ -17,7 +23,7 @@ import type { Expr } from './syntax/ast.ts'
 import { CelSyntaxError, formatIssues, type Issue } from './syntax/issue.ts'
 import type { MacroFamily } from './syntax/macros.ts'
 import { parse } from './syntax/parser.ts'
-import { CelError, InvalidElement, type Result, ServerPanic, type Value } from './values/value.ts'
+import { CelError, InvalidElementError, type Result, ServerPanic, type Value } from './values/value.ts'
 
 export interface EnvironmentOptions {
   /** The Kubernetes minor version, such as 36, which determines the available features. */
@@ -37,7 +43,7 @@ export interface Compiled {
   readonly type: Type
   /** Absent if parsing failed. */
   readonly expr?: Expr
-  readonly checked?: Checked
+  readonly checked?: CheckedExpr
   evaluate(options: EvaluateOptions): Evaluation
 }
 
@@ -59,7 +65,7 @@ export interface Evaluation {
   readonly result: Result
   readonly cost: number
   /** Values by node ID. Empty unless tracing is enabled. */
-  readonly trace: ReadonlyMap<number, Observed>
+  readonly trace: ReadonlyMap<number, NodeObservation>
 }
 
 /** The API server's cost limit for one expression. */
@@ -150,7 +156,7 @@ export class Environment {
     this.#declarations = {
       variable: name => options.variables.get(name),
       signatures: name => this.#functions.find(name),
-      typeNamed: name => namedTypes.get(name),
+      findType: name => namedTypes.get(name),
       provider: options.provider,
     }
   }
@@ -162,7 +168,7 @@ export class Environment {
       const checked = check(expr, this.#declarations, { homogeneousLiterals: false })
       if (checked.issues.length > 0) return compileFailure(source, checked.issues, expr)
       const validationIssues = [
-        ...validate(expr, checked.types, { literals: this.#validateLiterals }),
+        ...validate(expr, checked.types, { checkLiterals: this.#validateLiterals }),
         ...this.#validators.flatMap(validator => validator(expr, checked.types)),
       ]
       if (validationIssues.length > 0) return compileFailure(source, validationIssues, expr)
@@ -177,7 +183,7 @@ export class Environment {
     }
   }
 
-  #plan(source: string, expr: Expr, checked: Checked): Compiled {
+  #plan(source: string, expr: Expr, checked: CheckedExpr): Compiled {
     const construct =
       this.#options.construct ??
       (() => new CelError('object construction is not supported in this expression'))
@@ -218,15 +224,15 @@ function checkResultType(type: Type, allowed: readonly Type[]): string | null {
     allowed.some(candidate => candidate.kind === 'dyn' || isSameType(candidate, type))
   )
     return null
-  const [only] = allowed
-  return allowed.length === 1 && only !== undefined
-    ? `must evaluate to ${typeText(only)} but got ${typeText(type)}`
-    : `must evaluate to one of [${allowed.map(typeText).join(' ')}] but got ${typeText(type)}`
+  const [expected] = allowed
+  return allowed.length === 1 && expected !== undefined
+    ? `must evaluate to ${formatRuntimeType(expected)} but got ${formatRuntimeType(type)}`
+    : `must evaluate to one of [${allowed.map(formatRuntimeType).join(' ')}] but got ${formatRuntimeType(type)}`
 }
 
 function run(step: Step, options: EvaluateOptions): Evaluation {
   const cost = new CostMeter(options.costLimit ?? perExpressionLimit)
-  const trace = options.trace === true ? new Map<number, Observed>() : null
+  const trace = options.trace === true ? new Map<number, NodeObservation>() : null
   const frame = {
     activation: options.activation,
     cost,
@@ -240,14 +246,14 @@ function run(step: Step, options: EvaluateOptions): Evaluation {
     return toEvaluation(step(frame))
   } catch (error) {
     if (error instanceof CancellationError) return toEvaluation(new CelError(error.message))
-    if (error instanceof InvalidElement) return toEvaluation(error.error)
+    if (error instanceof InvalidElementError) return toEvaluation(error.error)
     if (error instanceof ServerPanic)
       return { result: new CelError(error.message), cost: 0, trace: trace ?? noTrace }
     throw error
   }
 }
 
-const noTrace: ReadonlyMap<number, Observed> = new Map()
+const noTrace: ReadonlyMap<number, NodeObservation> = new Map()
 
 function compileFailure(source: string, issues: readonly Issue[], expr?: Expr): Compiled {
   return createFailure(source, issues, `compilation failed: ${formatIssues(source, issues)}`, expr)

@@ -2,9 +2,9 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { reportBudget } from '#test/support/budget.ts'
 import { evaluateOn, plainEnvironment } from '#test/support/cel.ts'
 
-const nested = (times: number, wrap: (inner: string) => string, leaf: string): string => {
+const nest = (depth: number, wrap: (inner: string) => string, leaf: string): string => {
   let text = leaf
-  for (let count = 0; count < times; count++) text = wrap(text)
+  for (let count = 0; count < depth; count++) text = wrap(text)
   return text
 }
 
@@ -31,21 +31,21 @@ describe('hostile expressions', () => {
       'more errors were truncated',
     ],
     ['a regex with too many states', "'a'.matches('((a{1,100}){1,100}){1,100}')", 'invalid matches argument'],
-  ])('rejects %s', (_, source, part) => {
+  ])('rejects %s', (_, source, expectedMessage) => {
     const { message } = plainEnvironment().compile(source)
-    expect(message.includes(part), message.slice(0, 200)).toBe(true)
+    expect(message.includes(expectedMessage), message.slice(0, 200)).toBe(true)
   })
 
   it.each([
-    ['nested macros', nested(12, inner => `object.list.all(x, ${inner})`, 'true'), 'cost limit exceeded'],
+    ['nested macros', nest(12, inner => `object.list.all(x, ${inner})`, 'true'), 'cost limit exceeded'],
     [
       'exponential list growth',
-      nested(40, inner => `[${inner}].map(l, l + l)[0]`, '[1,2,3]'),
+      nest(40, inner => `[${inner}].map(l, l + l)[0]`, '[1,2,3]'),
       'exceeds the Gatehouse limit',
     ],
     [
       'exponential string growth',
-      nested(40, inner => `[${inner}].map(l, l + l)[0]`, "'abcdefghij'"),
+      nest(40, inner => `[${inner}].map(l, l + l)[0]`, "'abcdefghij'"),
       'cost limit exceeded',
     ],
     [
@@ -53,9 +53,9 @@ describe('hostile expressions', () => {
       'object.list.all(x, object.list == object.list)',
       'cost limit exceeded',
     ],
-  ])('aborts %s', (_, source, part) => {
+  ])('aborts %s', (_, source, expectedMessage) => {
     expect(evaluateOn(plainEnvironment().compile(source), object).result).toMatchObject({
-      message: expect.stringContaining(part),
+      message: expect.stringContaining(expectedMessage),
     })
   })
 

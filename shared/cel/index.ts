@@ -2,10 +2,10 @@
  * A CEL implementation that matches the Kubernetes API server, including its cost limits and error messages.
  * `Environment` compiles and evaluates expressions, and `explain` shows which values determined a result.
  */
-export { typeText } from './check/types.ts'
+export { formatRuntimeType } from './check/types.ts'
 export { type Compiled, perExpressionLimit } from './environment.ts'
 export { explain } from './run/explain.ts'
-export type { Observed } from './run/frame.ts'
+export type { NodeObservation } from './run/frame.ts'
 export { childrenOf, type Expr } from './syntax/ast.ts'
 export { getSourcePosition } from './syntax/issue.ts'
 export { describeValue } from './values/describe.ts'

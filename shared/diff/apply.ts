@@ -64,14 +64,17 @@ function applyToList(
   shape: Shape,
 ): unknown[] {
   const groups = groupByFirstElement(pending.filter(({ rest }) => rest.length > 0))
-  const moved = pending.find(({ rest }) => rest.length === 0)?.change
-  const elements = [...groups.map(group => group.element), ...(moved?.kind === 'moved' ? moved.before : [])]
+  const moveChange = pending.find(({ rest }) => rest.length === 0)?.change
+  const elements = [
+    ...groups.map(group => group.element),
+    ...(moveChange?.kind === 'moved' ? moveChange.before : []),
+  ]
   const items = indexItems(list, elements, shape)
-  const added: { readonly index: number; readonly item: unknown }[] = []
+  const addedItems: { readonly index: number; readonly item: unknown }[] = []
   for (const { element, children } of groups) {
     const change = children[0]?.change
     if (change?.kind === 'added' && children[0]?.rest.length === 0) {
-      added.push({ index: change.index ?? list.length, item: change.after })
+      addedItems.push({ index: change.index ?? list.length, item: change.after })
       continue
     }
     const key = elementKey(element)
@@ -79,9 +82,11 @@ function applyToList(
     items.set(key, applyAt(items.get(key), children, [...path, element], shape.item()))
   }
   const ordered: readonly unknown[] =
-    moved?.kind === 'moved' ? moved.after.map(element => items.get(elementKey(element))) : [...items.values()]
+    moveChange?.kind === 'moved'
+      ? moveChange.after.map(element => items.get(elementKey(element)))
+      : [...items.values()]
   const result = ordered.filter(item => item !== undefined) as unknown[]
-  for (const { index, item } of added.sort((a, b) => a.index - b.index)) result.splice(index, 0, item)
+  for (const { index, item } of addedItems.sort((a, b) => a.index - b.index)) result.splice(index, 0, item)
   return result
 }
 

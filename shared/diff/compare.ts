@@ -1,6 +1,6 @@
 import { isMapping, type PathElement } from '#shared/kube/index.ts'
 import { type DefaultRule, isDefaulted } from './defaults.ts'
-import { canonical, isEquivalentScalar } from './normalize.ts'
+import { canonicalize, isEquivalentScalar } from './normalize.ts'
 import { pairItems } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'
 import { definedKeys, sortFieldNames } from './yaml.ts'
@@ -83,7 +83,7 @@ function compareValues(
   if (options.isByValue && isEquivalentScalar(before, after, shape))
     return { type: 'same', before, after, isIdentical: false }
   if (path !== null && path.depth >= maxDepth)
-    return canonical(before) === canonical(after)
+    return canonicalize(before) === canonicalize(after)
       ? { type: 'same', before, after, isIdentical: true }
       : { type: 'replaced', before, after }
   if (isMapping(before) && isMapping(after)) return compareFields(before, after, shape, path, options)
@@ -142,15 +142,15 @@ function compareItems(
   const itemPath = childPath(path, '*')
   let isSame = true
   let isIdentical = true
-  let last = -1
+  let maxOldIndex = -1
   let isReordered = false
   const items = pairs.map(({ element, from, to }): DiffItem => {
     let node: DiffNode
     if (from === null) node = { type: 'added', after: to === null ? null : after[to] }
     else if (to === null) node = { type: 'removed', before: before[from] }
     else {
-      if (from < last) isReordered = true
-      last = Math.max(last, from)
+      if (from < maxOldIndex) isReordered = true
+      maxOldIndex = Math.max(maxOldIndex, from)
       node = compareValues(before[from], after[to], itemShape, itemPath, options)
     }
     if (node.type !== 'same') isSame = false

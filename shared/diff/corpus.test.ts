@@ -11,16 +11,17 @@ import { withoutServerFields } from './normalize.ts'
 import { printYaml, yamlLines } from './yaml.ts'
 
 const sharedDir = process.env.GATEHOUSE_SHARED ?? join(import.meta.dirname, '../../../shared')
-const folder = join(sharedDir, 'corpus/argo-cd')
-const hasCorpus = existsSync(folder)
-if (!hasCorpus) console.warn(`skipped: no corpus at ${folder}; set GATEHOUSE_SHARED to its parent`)
+const corpusDir = join(sharedDir, 'corpus/argo-cd')
+const hasCorpus = existsSync(corpusDir)
+if (!hasCorpus) console.warn(`skipped: no corpus at ${corpusDir}; set GATEHOUSE_SHARED to its parent`)
 
-const read = (name: string): KubeObject => parse(readFileSync(join(folder, name), 'utf8')) as KubeObject
+const readManifest = (name: string): KubeObject =>
+  parse(readFileSync(join(corpusDir, name), 'utf8')) as KubeObject
 
 describe.skipIf(!hasCorpus)('Argo CD corpus', () => {
   it('finds the injected caBundle and its field manager', () => {
-    const desired = read('diff-desired-vwc.yaml')
-    const live = read('diff-live-vwc.yaml')
+    const desired = readManifest('diff-desired-vwc.yaml')
+    const live = readManifest('diff-live-vwc.yaml')
     const node = compare(withoutServerFields(desired), withoutServerFields(live), {
       defaults: getDefaultRules(live.kind),
     })
@@ -32,7 +33,7 @@ describe.skipIf(!hasCorpus)('Argo CD corpus', () => {
   })
 
   it('round-trips and diffs a 1.4 MB CRD', () => {
-    const crd = read('crd-applicationsets-huge.yaml')
+    const crd = readManifest('crd-applicationsets-huge.yaml')
     const changed = { ...crd, metadata: { ...crd.metadata, labels: { changed: 'yes' } } }
     const startedAt = performance.now()
     const lines = yamlLines(crd)

@@ -1,4 +1,4 @@
-import { canonical } from './normalize.ts'
+import { canonicalize } from './normalize.ts'
 import type { Shape } from './shape.ts'
 
 /**
@@ -96,9 +96,9 @@ export function isDefaulted(
   rules: readonly DefaultRule[],
 ): boolean {
   const schemaDefault = shape.defaultValue()
-  if (schemaDefault !== undefined && canonical(schemaDefault) === canonical(value)) return true
+  if (schemaDefault !== undefined && canonicalize(schemaDefault) === canonicalize(value)) return true
   return rules.some(
-    candidate => matches(candidate.path, path) && canonical(candidate.value) === canonical(value),
+    candidate => matches(candidate.path, path) && canonicalize(candidate.value) === canonicalize(value),
   )
 }
 

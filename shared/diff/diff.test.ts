@@ -38,15 +38,15 @@ const sampleStrings = [
 ]
 
 function randomValue(random: () => number, depth: number): unknown {
-  const pick = Math.floor(random() * (depth > 0 ? 9 : 5))
+  const variant = Math.floor(random() * (depth > 0 ? 9 : 5))
   const count = Math.floor(random() * 4)
-  if (pick === 0) return sampleStrings[Math.floor(random() * sampleStrings.length)]
-  if (pick === 1) return Math.floor(random() * 10)
-  if (pick === 2) return random() < 0.5
-  if (pick === 3) return null
-  if (pick === 4) return random() * 100
-  if (pick === 5) return Array.from({ length: count }, () => randomValue(random, 0))
-  if (pick === 6)
+  if (variant === 0) return sampleStrings[Math.floor(random() * sampleStrings.length)]
+  if (variant === 1) return Math.floor(random() * 10)
+  if (variant === 2) return random() < 0.5
+  if (variant === 3) return null
+  if (variant === 4) return random() * 100
+  if (variant === 5) return Array.from({ length: count }, () => randomValue(random, 0))
+  if (variant === 6)
     return shuffle(['w', 'x', 'y', 'z'], random)
       .slice(0, count)
       .map(name => ({ name, value: randomValue(random, depth - 1) }))
@@ -180,7 +180,7 @@ describe('lists', () => {
     ])
   })
 
-  const ports = {
+  const rootSchema = {
     type: 'object',
     properties: {
       ports: {
@@ -196,7 +196,7 @@ describe('lists', () => {
   }
   const shape = shapeFromSchema({
     root: 'Root',
-    schemas: { Root: ports, Port: { properties: { protocol: { default: 'TCP' } } } },
+    schemas: { Root: rootSchema, Port: { properties: { protocol: { default: 'TCP' } } } },
   })
 
   it('uses the default for an omitted key field', () => {

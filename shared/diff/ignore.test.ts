@@ -56,13 +56,13 @@ it('leaves the value unchanged if the path does not match', () => {
 })
 
 it('accepts every path that a diff reports', () => {
-  const createObject = (to: number) => ({
+  const createObject = (targetPort: number) => ({
     ports: [
-      { port: 80, targetPort: to },
-      { port: 80, protocol: 'UDP', targetPort: to },
+      { port: 80, targetPort },
+      { port: 80, protocol: 'UDP', targetPort },
     ],
-    env: [{ name: 'a, "b"]', value: to }],
-    'a/b': to,
+    env: [{ name: 'a, "b"]', value: targetPort }],
+    'a/b': targetPort,
   })
   const paths = listChanges(compare(createObject(1), createObject(2))).map(({ path }) => formatPath(path))
   expect(paths).toContain('ports[port=80,protocol=TCP].targetPort')

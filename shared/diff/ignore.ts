@@ -58,9 +58,9 @@ function unquote(text: string): string {
 
 /** Returns a copy of the value without the given paths. Invalid paths are skipped. */
 export function withoutIgnored<T>(value: T, paths: readonly string[]): T {
-  return paths.reduce<unknown>((rest, path) => {
+  return paths.reduce<unknown>((result, path) => {
     const matchers = parseIgnorePath(path)
-    return matchers === null ? rest : (omitPath(rest, matchers) ?? {})
+    return matchers === null ? result : (omitPath(result, matchers) ?? {})
   }, value) as T
 }
 

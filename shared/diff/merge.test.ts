@@ -143,20 +143,20 @@ function createRandom(seed: number): () => number {
 
 function randomObject(random: () => number): Record<string, unknown> {
   const randomArray = <T>(make: () => T): T[] => Array.from({ length: Math.floor(random() * 4) }, make)
-  const letter = () => 'abcdef'[Math.floor(random() * 6)] as string
+  const randomLetter = () => 'abcdef'[Math.floor(random() * 6)] as string
   const object: Record<string, unknown> = {
-    labels: Object.fromEntries(randomArray(() => [letter(), letter()])),
-    args: randomArray(letter),
-    finalizers: [...new Set(randomArray(letter))],
+    labels: Object.fromEntries(randomArray(() => [randomLetter(), randomLetter()])),
+    args: randomArray(randomLetter),
+    finalizers: [...new Set(randomArray(randomLetter))],
     ports: [
       ...new Map(
         randomArray(() => Math.floor(random() * 5)).map(port => [
           port,
-          { port, protocol: 'TCP', name: letter() },
+          { port, protocol: 'TCP', name: randomLetter() },
         ]),
       ).values(),
     ],
-    deep: { one: letter(), list: randomArray(() => ({ value: letter() })) },
+    deep: { one: randomLetter(), list: randomArray(() => ({ value: randomLetter() })) },
   }
   for (const name of Object.keys(object)) if (random() < 0.2) delete object[name]
   return object
@@ -183,7 +183,8 @@ it('satisfies merge invariants for random objects', () => {
   for (let seed = 1; seed <= 600; seed++) {
     const random = createRandom(seed)
     const [base, mine, theirs] = [randomObject(random), randomObject(random), randomObject(random)]
-    const build = (b: object, m: object, t: object) => mergeThreeWay({ base: b, mine: m, theirs: t, shape })
+    const build = (original: object, local: object, remote: object) =>
+      mergeThreeWay({ base: original, mine: local, theirs: remote, shape })
     expect(build(base, base, theirs).merged, `seed ${seed}: no local changes`).toEqual(theirs)
     expect(build(base, mine, base), `seed ${seed}: no remote changes`).toMatchObject({
       merged: mine,
@@ -194,10 +195,10 @@ it('satisfies merge invariants for random objects', () => {
       merged: mine,
       conflicts: [],
     })
-    const paths = (result: ReturnType<typeof build>) =>
+    const conflictPaths = (result: ReturnType<typeof build>) =>
       result.conflicts.map(({ path }) => formatPath(path)).sort()
-    expect(paths(build(base, mine, theirs)), `seed ${seed}: symmetric conflicts`).toEqual(
-      paths(build(base, theirs, mine)),
+    expect(conflictPaths(build(base, mine, theirs)), `seed ${seed}: symmetric conflicts`).toEqual(
+      conflictPaths(build(base, theirs, mine)),
     )
     const remerged = build(base, build(base, mine, theirs).merged as object, theirs)
     expect(remerged.merged, `seed ${seed}: merged twice`).toEqual(build(base, mine, theirs).merged)
@@ -229,8 +230,8 @@ it.each([
   ['mappings', (inner: unknown) => ({ inner })],
   ['lists', (inner: unknown) => [inner]],
 ])('merges %s nested 20,000 levels deep', (_name, wrap) => {
-  const deep = (leaf: number) => Array.from({ length: 20_000 }).reduce(wrap, leaf)
-  const [base, theirs] = [deep(1), deep(3)]
-  expect(mergeThreeWay({ base, mine: deep(1), theirs }).merged === theirs).toBe(true)
-  expect(mergeThreeWay({ base, mine: deep(2), theirs }).conflicts.length).toBe(1)
+  const nest = (leaf: number) => Array.from({ length: 20_000 }).reduce(wrap, leaf)
+  const [base, theirs] = [nest(1), nest(3)]
+  expect(mergeThreeWay({ base, mine: nest(1), theirs }).merged === theirs).toBe(true)
+  expect(mergeThreeWay({ base, mine: nest(2), theirs }).conflicts.length).toBe(1)
 })

@@ -62,8 +62,8 @@ function mergeAt(sides: Sides, shape: Shape, path: FieldPath, state: MergeState)
   }
   // Compare without the schema first, so that a change from `80` (a port number) to `"80"` (possibly a port
   // name) counts as an edit. That edit is dropped only if the other side changed the value.
-  const changed = findChangedSide(sides, unknownShape)
-  if (changed !== null) return accept(changed)
+  const changedSide = findChangedSide(sides, unknownShape)
+  if (changedSide !== null) return accept(changedSide)
   if (path.length < maxDepth) {
     if (isMapping(mine) && isMapping(theirs) && !shape.isAtomicMap)
       return mergeFields(isMapping(base) ? base : {}, mine, theirs, shape, path, state)
@@ -161,15 +161,15 @@ function mergeKeyOrder(
   theirs: readonly string[],
   isMineReordered: boolean,
 ): readonly string[] {
-  const [first, second] = isMineReordered ? [mine, theirs] : [theirs, mine]
-  const known = new Set(first)
+  const [primary, secondary] = isMineReordered ? [mine, theirs] : [theirs, mine]
+  const primaryKeys = new Set(primary)
   const insertions = new Map<string, string[]>()
-  let last = ''
-  for (const key of second) {
-    if (known.has(key)) last = key
-    else if (insertions.get(last)?.push(key) === undefined) insertions.set(last, [key])
+  let previousKey = ''
+  for (const key of secondary) {
+    if (primaryKeys.has(key)) previousKey = key
+    else if (insertions.get(previousKey)?.push(key) === undefined) insertions.set(previousKey, [key])
   }
-  return ['', ...first].flatMap(key => [...(key === '' ? [] : [key]), ...(insertions.get(key) ?? [])])
+  return ['', ...primary].flatMap(key => [...(key === '' ? [] : [key]), ...(insertions.get(key) ?? [])])
 }
 
 /** Deep equality. Iterative because the API server accepts nesting that would overflow the stack. */

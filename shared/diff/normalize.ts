@@ -3,7 +3,7 @@ import type { Shape } from './shape.ts'
 import { definedKeys } from './yaml.ts'
 
 /** Serializes a value for equality checks, ignoring key order. Iterative, so any depth is safe. */
-export function canonical(root: unknown): string {
+export function canonicalize(root: unknown): string {
   let text = ''
   for (const stack = [root]; stack.length > 0; ) {
     const value = stack.pop()

@@ -1,6 +1,6 @@
 import { elementKey, getItemKey, isMapping, isScalar, type PathElement } from '#shared/kube/index.ts'
 import { alignSequences } from './align.ts'
-import { canonical } from './normalize.ts'
+import { canonicalize } from './normalize.ts'
 import type { ListPairing } from './shape.ts'
 
 export interface ItemPair {
@@ -86,11 +86,11 @@ function pairByElement(
   if (beforeByKey === null || afterByKey === null) return null
   const pairs: ItemPair[] = []
   const keysBefore = [...beforeByKey.keys()]
-  let next = 0
-  const flushRemoved = (until: number): void => {
-    for (; next < until; next++) {
-      const entry = beforeByKey.get(keysBefore[next] ?? '')
-      if (entry !== undefined && !afterByKey.has(keysBefore[next] ?? ''))
+  let nextIndex = 0
+  const flushRemoved = (endIndex: number): void => {
+    for (; nextIndex < endIndex; nextIndex++) {
+      const entry = beforeByKey.get(keysBefore[nextIndex] ?? '')
+      if (entry !== undefined && !afterByKey.has(keysBefore[nextIndex] ?? ''))
         pairs.push({ element: entry.element, from: entry.index, to: null })
     }
   }
@@ -120,7 +120,7 @@ function indexByElement(
 
 /** Pairs equal items by longest common subsequence, then the rest by position if their types match. */
 function pairBySequence(before: readonly unknown[], after: readonly unknown[]): readonly ItemPair[] {
-  const anchors = alignSequences(before.map(canonical), after.map(canonical))
+  const anchors = alignSequences(before.map(canonicalize), after.map(canonicalize))
   const pairs: ItemPair[] = []
   let from = 0
   let to = 0

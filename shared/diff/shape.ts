@@ -149,8 +149,8 @@ export function dereference(node: unknown, schema: SchemaSet): Fields | null {
 }
 
 function getRefName(node: Fields): string | null {
-  const direct = node.$ref
-  if (typeof direct === 'string') return direct.slice(direct.lastIndexOf('/') + 1)
+  const ref = node.$ref
+  if (typeof ref === 'string') return ref.slice(ref.lastIndexOf('/') + 1)
   const allOf = node.allOf
   return Array.isArray(allOf) && allOf.length === 1 && isMapping(allOf[0]) ? getRefName(allOf[0]) : null
 }

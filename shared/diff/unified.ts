@@ -10,12 +10,12 @@ export function unifiedDiff(
 ): readonly string[] {
   const [oldLines, newLines] = [splitLines(before), splitLines(after)]
   const rows = buildRows(oldLines, newLines)
-  const changed = rows.flatMap(({ mark }, index) => (mark === ' ' ? [] : [index]))
-  if (changed.length === 0) return []
+  const changedIndices = rows.flatMap(({ mark }, index) => (mark === ' ' ? [] : [index]))
+  if (changedIndices.length === 0) return []
   return [
     `--- ${names[0]}`,
     `+++ ${names[1]}`,
-    ...findHunks(rows, changed).flatMap(([from, to]) => formatHunk(rows, from, to)),
+    ...findHunks(rows, changedIndices).flatMap(([from, to]) => formatHunk(rows, from, to)),
   ]
 }
 
@@ -48,9 +48,12 @@ function buildRows(oldLines: readonly string[], newLines: readonly string[]): re
   return rows
 }
 
-function findHunks(rows: readonly Row[], changed: readonly number[]): readonly (readonly [number, number])[] {
+function findHunks(
+  rows: readonly Row[],
+  changedIndices: readonly number[],
+): readonly (readonly [number, number])[] {
   const hunks: [number, number][] = []
-  for (const index of changed) {
+  for (const index of changedIndices) {
     const from = Math.max(0, index - contextLines)
     const to = Math.min(rows.length, index + contextLines + 1)
     const last = hunks.at(-1)
@@ -64,7 +67,7 @@ function formatHunk(rows: readonly Row[], from: number, to: number): readonly st
   const hunkRows = rows.slice(from, to)
   const countExcept = (mark: Row['mark']): number => hunkRows.filter(row => row.mark !== mark).length
   const [first] = hunkRows
-  const range = (start: number, count: number): string => `${count === 0 ? start : start + 1},${count}`
-  const header = `@@ -${range(first?.oldIndex ?? 0, countExcept('+'))} +${range(first?.newIndex ?? 0, countExcept('-'))} @@`
+  const formatRange = (start: number, count: number): string => `${count === 0 ? start : start + 1},${count}`
+  const header = `@@ -${formatRange(first?.oldIndex ?? 0, countExcept('+'))} +${formatRange(first?.newIndex ?? 0, countExcept('-'))} @@`
   return [header, ...hunkRows.map(({ mark, text }) => `${mark}${text}`)]
 }

@@ -109,14 +109,14 @@ export function printAddress({ bytes, zone }: Address): string {
     { length: 8 },
     (_, index) => ((bytes[2 * index] ?? 0) << 8) | (bytes[2 * index + 1] ?? 0),
   )
-  const { start, length } = longestZeros(groups)
+  const { start, length } = findLongestZeroRun(groups)
   const hex = (part: readonly number[]): string => part.map(group => group.toString(16)).join(':')
   const text =
     length < 2 ? hex(groups) : `${hex(groups.slice(0, start))}::${hex(groups.slice(start + length))}`
   return zone === '' ? text : `${text}%${zone}`
 }
 
-function longestZeros(groups: readonly number[]): { readonly start: number; readonly length: number } {
+function findLongestZeroRun(groups: readonly number[]): { readonly start: number; readonly length: number } {
   let best = { start: 0, length: 0 }
   for (let start = 0; start < groups.length; start++) {
     const end = groups.findIndex((group, index) => index >= start && group !== 0)

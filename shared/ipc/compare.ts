@@ -22,7 +22,7 @@ export interface KindDifference {
 
 export interface KindComparison {
   readonly phase: 'reading' | 'done' | 'failed'
-  readonly read: { readonly before: number; readonly after: number }
+  readonly loadedCounts: { readonly before: number; readonly after: number }
   readonly counts: {
     readonly same: number
     readonly different: number
@@ -56,7 +56,7 @@ export interface Drift {
   /** The run ID for the other drift methods. Valid while the stream is open. */
   readonly id: string
   readonly phase: 'reading' | 'comparing' | 'done' | 'failed'
-  readonly files: number
+  readonly fileCount: number
   readonly counts: Readonly<Record<DriftRow['state'], number>>
   readonly rows: readonly DriftRow[]
   readonly error?: AppErrorBody

@@ -43,7 +43,7 @@ export interface LogLine {
 export interface LogFrame {
   readonly lines: readonly LogLine[]
   /** The number of lines evicted before they could be sent. */
-  readonly missed: number
+  readonly missedCount: number
   /** The buffer size in lines. The receiver applies the same limit. */
   readonly capacity: number
 }
@@ -128,7 +128,7 @@ export interface ContextTotals {
   readonly total: number
   readonly failed: number
   /** The number of open streams. */
-  readonly streams: number
+  readonly streamCount: number
 }
 
 export interface Timings {

@@ -33,7 +33,7 @@ export interface EventGroup {
   readonly message: string
   readonly source: string
   /** The number of Event objects. */
-  readonly events: number
+  readonly eventCount: number
   /** The sum of the events' `count` fields. */
   readonly count: number
   /** Milliseconds since the epoch. */
@@ -44,7 +44,7 @@ export interface EventGroup {
 /** A filter value and the number of groups that have it. */
 export interface EventFacet {
   readonly value: string
-  readonly groups: number
+  readonly groupCount: number
 }
 
 export interface EventGroups {
@@ -52,9 +52,9 @@ export interface EventGroups {
   /** Newest first. */
   readonly groups: readonly EventGroup[]
   /** The number of groups that match the filter, out of `total`. */
-  readonly matching: number
+  readonly matchCount: number
   readonly total: number
-  readonly events: number
+  readonly eventCount: number
   /** The number of events dropped because of the size limit. */
   readonly omitted: number
   readonly types: readonly EventFacet[]
@@ -73,13 +73,13 @@ export interface ObjectEvents {
   readonly omitted: number
 }
 
-const values = z.array(z.string().max(300)).max(200)
+const filterValues = z.array(z.string().max(300)).max(200)
 const filter = z.strictObject({
   /** Each list matches any of its values. An empty list matches everything. */
-  types: values,
-  reasons: values,
-  kinds: values,
-  namespaces: values,
+  types: filterValues,
+  reasons: filterValues,
+  kinds: filterValues,
+  namespaces: filterValues,
   /** Search terms, all of which must match. */
   text: z.string().max(500),
 })

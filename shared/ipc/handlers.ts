@@ -17,7 +17,7 @@ export type MethodHandler<M extends MethodName> = (
  * The source of an open state stream. It calls `notify` when a value may be available. `take` is called once
  * the receiver acknowledges the previous value, coalescing notifications.
  */
-export interface OpenState<Update, Value> {
+export interface StreamSource<Update, Value> {
   /** The latest value, or `undefined` when nothing changed since the last `take`. */
   take(): Value | undefined
   update(update: Update): void
@@ -28,7 +28,7 @@ export interface OpenState<Update, Value> {
 export type StreamHandler<S extends StreamName> = (
   params: ParamsOf<Contract[S]>,
   notify: () => void,
-) => OpenState<UpdateOf<Contract[S]>, ValueOf<Contract[S]>>
+) => StreamSource<UpdateOf<Contract[S]>, ValueOf<Contract[S]>>
 
 /** Handlers for a subset of the contract. `engine.ts` merges those of all domains. */
 export type Handlers<Names extends keyof Contract = keyof Contract> = {

@@ -12,7 +12,7 @@ export interface HelmDetails {
   readonly appVersion: string
   readonly description: string
   /** Milliseconds since the epoch, or 0. */
-  readonly updated: number
+  readonly updatedAt: number
   /** The APIs that the manifest uses, such as `apps/v1 Deployment`. */
   readonly apis: readonly string[]
 }
@@ -62,7 +62,7 @@ export interface HelmChange {
 
 export interface HelmDiff {
   readonly changes: readonly HelmChange[]
-  readonly unchangedObjects: number
+  readonly unchangedCount: number
   /** The number of manifest documents that could not be parsed, and so were not compared. */
   readonly invalidDocuments: number
 }

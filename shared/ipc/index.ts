@@ -67,7 +67,14 @@ export type {
   VersionDifference,
 } from './explorer.ts'
 export type { Forward, ForwardChoices, ForwardedPort, ForwardList } from './forwards.ts'
-export type { EngineHandlers, Handlers, HandlersOf, MethodName, OpenState, StreamName } from './handlers.ts'
+export type {
+  EngineHandlers,
+  Handlers,
+  HandlersOf,
+  MethodName,
+  StreamName,
+  StreamSource,
+} from './handlers.ts'
 export type * from './helm.ts'
 export { type HostCommand, type HostRequest, hostCommands } from './host.ts'
 export type { Impact, ImpactCause, ImpactEffect, ImpactObject } from './impact.ts'

@@ -18,7 +18,7 @@ export interface LogSource {
   readonly phase: 'waiting' | 'connecting' | 'live' | 'retrying' | 'ended' | 'failed'
   readonly reason?: AppErrorBody
   /** The number of lines read, including evicted ones. */
-  readonly lines: number
+  readonly lineCount: number
 }
 
 /** A run of styled text. Colors are ANSI indices 0–15; 256-color and RGB map to the nearest. */
@@ -83,8 +83,8 @@ export interface PodLogFrame {
   /** The number of entries that a new filter has yet to scan. Absent once the scan is complete. */
   readonly pending?: number
   /** The number of lines in memory. */
-  readonly buffered: number
-  readonly dropped: number
+  readonly bufferedCount: number
+  readonly droppedCount: number
   /** Approximate memory use of the buffered lines. */
   readonly bytes: number
   /** Lines in the last second. */
@@ -96,7 +96,7 @@ export interface PodLogFrame {
   /** Buffered line counts by level, ignoring the filter. */
   readonly levels: Readonly<Partial<Record<LogLevelName | 'none', number>>>
   /** The number of search matches among the filtered lines; null without a search. */
-  readonly hits: number | null
+  readonly hitCount: number | null
 }
 
 const text = z.string().max(2000)

@@ -16,11 +16,11 @@ import { contextId, noParams, objectRef, z } from './schemas.ts'
 /** A workload summary on a namespace or cluster map. */
 export interface WorkloadCard {
   readonly isExpanded: boolean
-  readonly pods: number
+  readonly podCount: number
   /** The Services that select the Pods. */
   readonly services: readonly LinkedObject[]
   /** The number of objects that expanding the card adds. */
-  readonly folded: number
+  readonly hiddenCount: number
 }
 
 export interface MapNode {
@@ -100,7 +100,7 @@ export interface ResourceMap extends Coverage {
   /** Sorted by health, worst first. An object map has one group, which is always expanded. */
   readonly groups: readonly MapGroup[]
   readonly omittedGroups: number
-  readonly objects: number
+  readonly objectCount: number
   /** Messages about the data, such as an ownership cycle. */
   readonly notices: readonly string[]
 }
@@ -130,7 +130,7 @@ export interface ClusterProblem extends Cause {
 export interface FailureReport extends Coverage {
   readonly failures: readonly Failure[]
   /** The number of findings that have not caused a failure. */
-  readonly risks?: number
+  readonly riskCount?: number
 }
 
 /** A request that a controller is failing to make: creating a workload's Pod, or removing a finalizer. */
@@ -150,7 +150,7 @@ export interface ClusterProblems extends Coverage {
   /** Sorted by severity and impact. Limited to 100, except for the CLI. */
   readonly problems: readonly ClusterProblem[]
   readonly total: number
-  readonly risks: number
+  readonly riskCount: number
   /** True if a background stream is not watching workloads because the cluster is too large. */
   readonly isPaused: boolean
 }

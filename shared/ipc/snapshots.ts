@@ -19,21 +19,21 @@ export type SnapshotPhase =
   | { readonly phase: 'closed' }
   | {
       readonly phase: 'reading'
-      readonly files: number
-      readonly objects: number
+      readonly fileCount: number
+      readonly objectCount: number
       readonly bytes: number
       /** Null while the size is not known yet. */
       readonly bytesTotal: number | null
     }
   | {
       readonly phase: 'ready'
-      readonly files: number
-      readonly objects: number
-      readonly kinds: number
+      readonly fileCount: number
+      readonly objectCount: number
+      readonly kindCount: number
       /** The included kinds as `GROUP/RESOURCE`. Other kinds are unknown rather than empty. */
       readonly resources: readonly string[]
       /** The latest timestamp in any object, in milliseconds since the epoch, or 0. */
-      readonly newest: number
+      readonly latestTimestamp: number
     }
   | { readonly phase: 'failed'; readonly error: AppErrorBody }
 

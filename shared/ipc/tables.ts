@@ -33,7 +33,7 @@ export interface Row {
   readonly created: number
   readonly deleting: boolean
   /** When the row last changed after the initial list, in epoch milliseconds; 0 if it has not. */
-  readonly changed: number
+  readonly changedAt: number
   /** Absent for kinds whose rows do not determine their health. */
   readonly health?: Health
 }
@@ -92,7 +92,7 @@ export interface TableFrame {
   readonly keys: readonly string[]
   readonly rows: readonly Row[]
   /** The number of rows that match the filter. */
-  readonly matching: number
+  readonly matchCount: number
   readonly total: number
   readonly sources: readonly SourceStatus[]
   /** Averaged over the last few seconds. */
@@ -119,7 +119,7 @@ export interface YamlCopyProgress {
 export interface LabelTerms {
   readonly labels: readonly { readonly key: string; readonly values: readonly string[] }[]
   /** The number of objects sampled. */
-  readonly sampled: number
+  readonly sampleSize: number
   /** Whether the sample covers all objects. */
   readonly isComplete: boolean
 }

@@ -11,7 +11,7 @@ export interface ContainerFile {
   /** In `ls` format, e.g. `-rw-r--r--`. Empty if the container has no tool to read mode and size. */
   readonly mode: string
   /** Milliseconds since the epoch; null if unavailable. */
-  readonly modified: number | null
+  readonly modifiedAt: number | null
   /** The symlink target; empty for other types. */
   readonly target: string
   readonly isFolderLink?: boolean
@@ -42,7 +42,7 @@ export interface Transfer {
   /** Averaged over the last few seconds; 0 once the transfer ends. */
   readonly bytesPerSecond: number
   /** The number of files, folders and links copied. */
-  readonly files: number
+  readonly fileCount: number
   /** The first 200 skipped entries: devices, and paths or links that escape the destination. */
   readonly skipped: readonly { readonly path: string; readonly reason: string }[]
   readonly skippedCount: number

@@ -62,7 +62,7 @@ export interface NodeUsage extends ComputeUsage {
   readonly allocatable: Allocatable
   readonly capacity: Allocatable
   /** The number of non-terminated pods. */
-  readonly pods: number
+  readonly podCount: number
 }
 
 /** CPU is in millicores and memory in bytes. */
@@ -83,9 +83,9 @@ export interface QuotaEntry {
 
 export interface NamespaceUsage extends ComputeUsage {
   readonly name: string
-  readonly pods: number
+  readonly podCount: number
   /** The number of pods with a container missing a CPU request, memory request or memory limit. */
-  readonly incomplete: number
+  readonly incompleteCount: number
   readonly quotas: readonly QuotaEntry[]
 }
 
@@ -117,7 +117,7 @@ export interface ContainerResourceUsage extends ComputeUsage {
 /** Usage of a pod, workload, node or namespace. */
 export interface ObjectUsage {
   readonly metrics: MetricsState
-  readonly pods: OverviewSource
+  readonly podSource: OverviewSource
   readonly total: ComputeUsage
   /** Set only for a node. */
   readonly node: NodeUsage | null
@@ -127,7 +127,7 @@ export interface ObjectUsage {
   /** Milliseconds since the epoch, ascending. */
   readonly times: readonly number[]
   /** One series per container for a pod or workload; a single total for a node or namespace. */
-  readonly lines: readonly UsageSeries[]
+  readonly series: readonly UsageSeries[]
 }
 
 /** A Service with a Prometheus-compatible API. */

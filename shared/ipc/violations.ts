@@ -19,9 +19,9 @@ export interface ViolationGroup {
   readonly name: string
   /** The policy's engine. Empty for a namespace. */
   readonly engine: string
-  readonly violations: number
+  readonly violationCount: number
   /** The number of other results, such as errors and rules that were not evaluated. */
-  readonly others: number
+  readonly otherCount: number
   readonly time: number
 }
 
@@ -52,7 +52,7 @@ export interface ViolationsView extends ViolationSources {
   readonly rows: readonly Violation[]
   readonly groups: readonly ViolationGroup[]
   /** The number of rows or groups that match the filter. */
-  readonly matching: number
+  readonly matchCount: number
   /** The number of results before filtering. */
   readonly total: number
   readonly byEffect: Readonly<Partial<Record<AuditEffect, number>>>

@@ -60,7 +60,7 @@ export interface AttributedChange {
 
 /** The predicted admission result for the new Pods of a workload. */
 export interface PodPreview {
-  readonly outlook: PodOutcome
+  readonly outcome: PodOutcome
   /** The API server's message, or what the result depends on. Empty if the Pods are allowed. */
   readonly cause: string
 }
@@ -88,7 +88,7 @@ export interface PlanStep {
   readonly changes: readonly AttributedChange[]
   readonly conflicts: readonly FieldConflict[]
   /** Changes to immutable fields, detected before sending. */
-  readonly immutable: readonly {
+  readonly immutableChanges: readonly {
     readonly field: string
     readonly before: string
     readonly after: string
@@ -161,7 +161,7 @@ export interface RunStep {
   /** Whether a response, such as a token or object, is available in memory. */
   readonly hasResponse: boolean
   /** The history entry ID, if the step can be undone. */
-  readonly entry?: string
+  readonly entryId?: string
 }
 
 export interface Run {

@@ -63,8 +63,9 @@ export function detectApplication(object: KubeObject): Application | null {
 export function getArgoAppName(object: KubeObject): string {
   const trackingId = textAt(object, 'metadata', 'annotations', 'argocd.argoproj.io/tracking-id')
   // Ignore a tracking ID that refers to a different object, since the annotation was copied.
-  const isOwn = trackingId.includes(`/${object.kind}:`) && trackingId.endsWith(`/${object.metadata.name}`)
-  return isOwn
+  const matchesObject =
+    trackingId.includes(`/${object.kind}:`) && trackingId.endsWith(`/${object.metadata.name}`)
+  return matchesObject
     ? (trackingId.split(':')[0] ?? '')
     : textAt(object, 'metadata', 'labels', 'argocd.argoproj.io/instance')
 }

@@ -14,8 +14,8 @@ const terminating = health('progressing', 'Terminating')
 
 /** Never throws, whatever the shape of the object. */
 export function healthOf(object: KubeObject): Health {
-  const deleted = at(object, 'metadata', 'deletionTimestamp')
-  if (typeof deleted === 'string') return withDetails(terminating, { lastTransitionTime: deleted })
+  const deletedAt = at(object, 'metadata', 'deletionTimestamp')
+  if (typeof deletedAt === 'string') return withDetails(terminating, { lastTransitionTime: deletedAt })
   const kind = { group: parseApiVersion(textAt(object, 'apiVersion')).group, kind: textAt(object, 'kind') }
   return getHealthRule(kind)?.(object) ?? health(null)
 }

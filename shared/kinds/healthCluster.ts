@@ -70,17 +70,19 @@ export function phaseHealth(phase: string): Health {
 /** An empty slice is normal for a workload that is scaled to zero. */
 export function endpointSliceHealth(slice: unknown): Health {
   const endpoints = listAt(slice, 'endpoints')
-  const ready = endpoints.filter(endpoint => at(endpoint, 'conditions', 'ready') !== false).length
-  const state = ready === 0 ? 'degraded' : ready < endpoints.length ? 'progressing' : 'healthy'
-  return health(endpoints.length === 0 ? null : state, `${ready}/${endpoints.length} ready`)
+  const readyCount = endpoints.filter(endpoint => at(endpoint, 'conditions', 'ready') !== false).length
+  const state = readyCount === 0 ? 'degraded' : readyCount < endpoints.length ? 'progressing' : 'healthy'
+  return health(endpoints.length === 0 ? null : state, `${readyCount}/${endpoints.length} ready`)
 }
 
 /** Only a Service of type LoadBalancer has a status. */
 export function serviceHealth(service: unknown): Health {
   if (at(service, 'spec', 'type') !== 'LoadBalancer') return health(null)
   const ingress = listAt(service, 'status', 'loadBalancer', 'ingress')
-  const failed = ingress.flatMap(entry => listAt(entry, 'ports')).find(port => textAt(port, 'error') !== '')
-  if (failed !== undefined) return health('degraded', textAt(failed, 'error'))
+  const failedPort = ingress
+    .flatMap(entry => listAt(entry, 'ports'))
+    .find(port => textAt(port, 'error') !== '')
+  if (failedPort !== undefined) return health('degraded', textAt(failedPort, 'error'))
   return (
     fromCondition(service, 'LoadBalancerPortsError', 'True', 'degraded') ??
     (ingress.length > 0 ? health('healthy', 'Address assigned') : health('progressing', 'Address pending'))

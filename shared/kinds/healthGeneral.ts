@@ -57,21 +57,21 @@ export function generalHealth(object: unknown): Health {
   const generation = numberAt(object, 'metadata', 'generation') ?? 0
   const replicas = getReplicaCounts(object, status)
   const ready = replicas === null ? '' : `${replicas.ready}/${replicas.desired}`
-  const fields = getFieldSignals(status)
-  const conditions = getConditionSignals(
+  const fieldSignals = getFieldSignals(status)
+  const conditionSignals = getConditionSignals(
     status.conditions,
     generation,
     /^(complete|succe)/i.test(getMainState(status)),
   )
   // If the phase is unrecognized, only a summary condition such as Ready can mark the object healthy. A
   // condition such as Initialized is not enough.
-  const isUnrecognized = fields.some(candidate => candidate?.type === 'unknown')
+  const isUnrecognized = fieldSignals.some(candidate => candidate?.type === 'unknown')
   const signal = pickTopSignal([
-    ...conditions.filter(
+    ...conditionSignals.filter(
       candidate =>
         !isUnrecognized || candidate?.type !== 'good' || polarityOf(candidate.reason) === 'summary',
     ),
-    ...fields,
+    ...fieldSignals,
     ...getNestedSignals(status, generation),
     replicas && getReplicaSignal(replicas, status),
   ])

@@ -46,8 +46,8 @@ function memoize<Result>(compute: (text: string) => Result | null): (text: strin
   const results = new Map<string, Result | null>()
   return text => {
     if (text === '' || text.length > maxTextLength) return null
-    const hit = results.get(text)
-    if (hit !== undefined) return hit
+    const cached = results.get(text)
+    if (cached !== undefined) return cached
     if (results.size >= maxCacheSize) results.clear()
     const result = compute(text)
     results.set(text, result)
@@ -88,12 +88,12 @@ export const polarityOf: (type: string) => Polarity | null = memoize(type => {
   // Drops a prefix such as `example.com/`.
   const name = type.slice(type.lastIndexOf('/') + 1)
   const words = tokenize(name)
-  const last = words.at(-1) ?? ''
+  const lastWord = words.at(-1) ?? ''
   const isNegated = words.some(word => negations.has(word))
-  if (isNegated && failureKeywords.has(last)) return 'positive'
-  if (last === 'warning') return null
-  if (!isNegated && words[0] !== 'partially' && (goodKeywords.has(last) || last === 'scheduled'))
-    return optionalKeywords.has(last) ? null : 'positive'
+  if (isNegated && failureKeywords.has(lastWord)) return 'positive'
+  if (lastWord === 'warning') return null
+  if (!isNegated && words[0] !== 'partially' && (goodKeywords.has(lastWord) || lastWord === 'scheduled'))
+    return optionalKeywords.has(lastWord) ? null : 'positive'
   switch (classifyText(name)) {
     case 'failure':
       return 'negative'
@@ -102,9 +102,9 @@ export const polarityOf: (type: string) => Polarity | null = memoize(type => {
     case 'activity':
       return 'activity'
     case 'paused':
-      return last === 'disabled' ? null : 'paused'
+      return lastWord === 'disabled' ? null : 'paused'
     case 'good':
-      return optionalKeywords.has(last) || optionalKeywords.has(words[0] ?? '') ? null : 'positive'
+      return optionalKeywords.has(lastWord) || optionalKeywords.has(words[0] ?? '') ? null : 'positive'
     default:
       return null
   }

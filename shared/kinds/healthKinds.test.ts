@@ -17,21 +17,21 @@ const conditions = (...texts: readonly string[]) => ({
   }),
 })
 
-function verdict(type: string, status: unknown, fields: object = {}): string {
+function describeHealth(type: string, status: unknown, fields: object = {}): string {
   const health = healthOf(object(type, { status, ...fields }))
   return `${health.state} ${healthLabel(health)}`.trim()
 }
 
 type Case = [type: string, status: unknown, expected: string, fields?: object]
-const check = (...[type, status, expected, fields]: Case): void =>
-  expect(verdict(type, status, fields)).toBe(expected)
+const expectHealth = (...[type, status, expected, fields]: Case): void =>
+  expect(describeHealth(type, status, fields)).toBe(expected)
 
 const hpa = 'autoscaling/HorizontalPodAutoscaler'
 const pdb = 'policy/PodDisruptionBudget'
 const crd = 'apiextensions.k8s.io/CustomResourceDefinition'
 const csr = 'certificates.k8s.io/CertificateSigningRequest'
 const claim = 'resource.k8s.io/ResourceClaim'
-const balancer = { spec: { type: 'LoadBalancer' } }
+const loadBalancerFields = { spec: { type: 'LoadBalancer' } }
 
 it.each<Case>([
   ['apps/Deployment', undefined, 'unknown No status'],
@@ -49,13 +49,18 @@ it.each<Case>([
   ['/Node', conditions('Ready=True', 'DiskPressure=True'), 'degraded DiskPressure'],
   ['/Node', conditions('Ready=True', 'DiskPressure=False'), 'healthy Ready'],
   ['/Service', { loadBalancer: {} }, 'null'],
-  ['/Service', { loadBalancer: {} }, 'progressing Address pending', balancer],
-  ['/Service', { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } }, 'healthy Address assigned', balancer],
+  ['/Service', { loadBalancer: {} }, 'progressing Address pending', loadBalancerFields],
+  [
+    '/Service',
+    { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } },
+    'healthy Address assigned',
+    loadBalancerFields,
+  ],
   [
     '/Service',
     { loadBalancer: { ingress: [{ ports: [{ error: 'PortInUse' }] }] } },
     'degraded PortInUse',
-    balancer,
+    loadBalancerFields,
   ],
   [hpa, conditions('AbleToScale=True', 'ScalingActive=True', 'ScalingLimited=True'), 'healthy ScalingActive'],
   [hpa, conditions('AbleToScale=False:FailedGetScale'), 'degraded FailedGetScale'],
@@ -96,7 +101,7 @@ it.each<Case>([
     { endpoints: [{ conditions: { ready: false } }] },
   ],
   ['/ResourceQuota', { used: { pods: '1' } }, 'null'],
-])('built-in %s with status %j is %s', check)
+])('built-in %s with status %j is %s', expectHealth)
 
 it.each<[status: unknown, expected: string, fields?: object]>([
   [undefined, 'null'],
@@ -132,7 +137,7 @@ it.each<[status: unknown, expected: string, fields?: object]>([
   [{ readyReplicas: 0 }, 'null 0/0', { spec: { replicas: 0 } }],
   [{ zones: [conditions('Accepted=True'), conditions('Accepted=False:NoRoom')] }, 'degraded NoRoom'],
 ])('an unknown kind with status %j is %s', (status, expected, fields = {}) =>
-  check('example.com/Widget', status, expected, fields),
+  expectHealth('example.com/Widget', status, expected, fields),
 )
 
 const application = 'argoproj.io/Application'
@@ -174,7 +179,7 @@ it.each<Case>([
   ],
   ['apiextensions.crossplane.io/Composition', undefined, 'null'],
   ['wgpolicyk8s.io/PolicyReport', undefined, 'degraded 2 failed', { summary: { pass: 5, fail: 2 } }],
-])('%s with status %j is %s', check)
+])('%s with status %j is %s', expectHealth)
 
 describe('health message', () => {
   const lastTransitionTime = '2026-01-01T00:00:00Z'

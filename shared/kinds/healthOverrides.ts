@@ -42,10 +42,10 @@ function argoApplicationHealth(application: unknown): Health {
   const isSynced = textAt(application, 'status', 'sync', 'status') === 'Synced'
   if (!isSynced && /^(Failed|Error)$/.test(textAt(operation, 'phase')))
     return withDetails(health('degraded', 'SyncFailed'), operation)
-  const reported = at(application, 'status', 'health')
-  const status = textAt(reported, 'status')
+  const reportedHealth = at(application, 'status', 'health')
+  const status = textAt(reportedHealth, 'status')
   if (status === '') return waitingForStatus
-  return withDetails(health(argoStates.get(status) ?? 'unknown', status), reported)
+  return withDetails(health(argoStates.get(status) ?? 'unknown', status), reportedHealth)
 }
 
 function argoRolloutHealth(rollout: unknown): Health {
@@ -99,10 +99,13 @@ function volumeSnapshotHealth(snapshot: unknown): Health {
 /** A report has results instead of a status. */
 function policyReportHealth(report: unknown): Health {
   const count = (result: string): number => numberAt(report, 'summary', result) ?? 0
-  const failed = count('fail') + count('error')
-  if (failed === 0) return count('pass') > 0 ? health('healthy', `${count('pass')} passed`) : health(null)
-  const first = listAt(report, 'results').find(result => /^(fail|error)$/.test(textAt(result, 'result')))
-  return withDetails(health('degraded', `${failed} failed`), first)
+  const failedCount = count('fail') + count('error')
+  if (failedCount === 0)
+    return count('pass') > 0 ? health('healthy', `${count('pass')} passed`) : health(null)
+  const firstFailure = listAt(report, 'results').find(result =>
+    /^(fail|error)$/.test(textAt(result, 'result')),
+  )
+  return withDetails(health('degraded', `${failedCount} failed`), firstFailure)
 }
 
 const rulesForKinds = (rule: Rule, group: string, kinds: string): (readonly [string, Rule])[] =>

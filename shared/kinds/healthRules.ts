@@ -62,8 +62,8 @@ function replicaHealth(object: KubeObject, readyField: string, desired: number):
 /** Downgrades the health during a rollout, when the ready Pods may still use the old template. */
 function withRollout(object: KubeObject, base: Health, updated: number, desired: number): Health {
   if (base.state === null || base.state === 'degraded' || base === noStatus) return base
-  const observed = numberAt(object, 'status', 'observedGeneration')
-  if (observed !== null && observed < (numberAt(object, 'metadata', 'generation') ?? 0))
+  const observedGeneration = numberAt(object, 'status', 'observedGeneration')
+  if (observedGeneration !== null && observedGeneration < (numberAt(object, 'metadata', 'generation') ?? 0))
     return health('progressing', 'Updating', base.ready)
   if (updated < desired)
     return base.state === 'healthy' && at(object, 'spec', 'updateStrategy', 'type') === 'OnDelete'
@@ -165,9 +165,10 @@ function podStatusHealth(status: string, ready: string, readinessGates: string, 
 /** The STATUS column of `kubectl get jobs`. */
 export function jobStatus(job: KubeObject): string {
   const isTrue = (type: string): boolean => conditionOf(job, type).status === 'True'
-  const finished = ['Complete', 'Failed'].find(isTrue)
-  if (finished === undefined && at(job, 'metadata', 'deletionTimestamp') !== undefined) return 'Terminating'
-  return finished ?? ['Suspended', 'FailureTarget', 'SuccessCriteriaMet'].find(isTrue) ?? 'Running'
+  const finalStatus = ['Complete', 'Failed'].find(isTrue)
+  if (finalStatus === undefined && at(job, 'metadata', 'deletionTimestamp') !== undefined)
+    return 'Terminating'
+  return finalStatus ?? ['Suspended', 'FailureTarget', 'SuccessCriteriaMet'].find(isTrue) ?? 'Running'
 }
 
 function jobStatusHealth(status: string, failureReason = ''): Health {

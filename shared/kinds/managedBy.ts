@@ -23,8 +23,8 @@ export function managedBy(object: KubeObject): ManagedBy | null {
     { tool: 'Argo CD', kind: 'Application', name: getArgoAppName(object) },
     { tool: 'Helm', kind: 'release', name: annotation('meta.helm.sh/release-name') },
   ]
-  const named = candidates.find(({ name }) => name !== '')
-  if (named !== undefined) return named
+  const match = candidates.find(({ name }) => name !== '')
+  if (match !== undefined) return match
   const managers = listAt(object, 'metadata', 'managedFields').map(entry => textAt(entry, 'manager'))
   return managers.some(manager => argoManagers.includes(manager))
     ? { tool: 'Argo CD', kind: 'Application', name: label('app.kubernetes.io/instance') }

@@ -12,7 +12,7 @@ export interface PodSummary {
 
 /** The columns of `kubectl get pods`. Follows `printPod` in k8s.io/kubernetes/pkg/printers/internalversion. */
 export function summarizePod(pod: KubeObject): PodSummary {
-  const { reason, ready, total, restarts, lastRestart } = summarize(pod)
+  const { reason, ready, total, restarts, lastRestart } = summarizeContainers(pod)
   const status = statusOf(pod, reason)
   return {
     status,
@@ -23,7 +23,7 @@ export function summarizePod(pod: KubeObject): PodSummary {
   }
 }
 
-interface Summary {
+interface ContainerSummary {
   reason: string
   restarts: number
   lastRestart: string
@@ -31,13 +31,13 @@ interface Summary {
   total: number
 }
 
-function summarize(pod: KubeObject): Summary {
+function summarizeContainers(pod: KubeObject): ContainerSummary {
   const sidecars = new Set(
     listAt(pod, 'spec', 'initContainers')
       .filter(container => at(container, 'restartPolicy') === 'Always')
       .map(container => textAt(container, 'name')),
   )
-  const summary: Summary = {
+  const summary: ContainerSummary = {
     reason: getPhaseReason(pod),
     restarts: 0,
     lastRestart: '',
@@ -57,14 +57,18 @@ function getPhaseReason(pod: KubeObject): string {
   return textAt(pod, 'status', 'reason') || textAt(pod, 'status', 'phase')
 }
 
-function addRestarts(summary: Summary, status: unknown): void {
+function addRestarts(summary: ContainerSummary, status: unknown): void {
   summary.restarts += numberAt(status, 'restartCount') ?? 0
-  const finished = textAt(status, 'lastState', 'terminated', 'finishedAt')
-  if (finished > summary.lastRestart) summary.lastRestart = finished
+  const finishedAt = textAt(status, 'lastState', 'terminated', 'finishedAt')
+  if (finishedAt > summary.lastRestart) summary.lastRestart = finishedAt
 }
 
 /** Returns whether an init container is unfinished. The first such container sets the status. */
-function addInitContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summary: Summary): boolean {
+function addInitContainers(
+  pod: KubeObject,
+  sidecars: ReadonlySet<string>,
+  summary: ContainerSummary,
+): boolean {
   const statuses = listAt(pod, 'status', 'initContainerStatuses')
   const total = listAt(pod, 'spec', 'initContainers').length
   for (const [index, status] of statuses.entries()) {
@@ -75,16 +79,17 @@ function addInitContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summa
       if (at(status, 'ready') === true) summary.ready++
       continue
     }
-    const waiting = textAt(status, 'state', 'waiting', 'reason')
+    const waitingReason = textAt(status, 'state', 'waiting', 'reason')
     if (terminated !== undefined) summary.reason = `Init:${terminationReason(terminated)}`
-    else if (waiting !== '' && waiting !== 'PodInitializing') summary.reason = `Init:${waiting}`
+    else if (waitingReason !== '' && waitingReason !== 'PodInitializing')
+      summary.reason = `Init:${waitingReason}`
     else summary.reason = `Init:${index}/${total}`
     return true
   }
   return false
 }
 
-function addContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summary: Summary): void {
+function addContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summary: ContainerSummary): void {
   summary.restarts = 0
   summary.lastRestart = ''
   for (const status of listAt(pod, 'status', 'initContainerStatuses'))
@@ -93,10 +98,10 @@ function addContainers(pod: KubeObject, sidecars: ReadonlySet<string>, summary: 
   let errorReason = ''
   for (const status of listAt(pod, 'status', 'containerStatuses').toReversed()) {
     addRestarts(summary, status)
-    const waiting = textAt(status, 'state', 'waiting', 'reason')
+    const waitingReason = textAt(status, 'state', 'waiting', 'reason')
     const terminated = at(status, 'state', 'terminated')
     if (numberAt(terminated, 'exitCode')) errorReason = terminationReason(terminated)
-    if (waiting !== '') summary.reason = waiting
+    if (waitingReason !== '') summary.reason = waitingReason
     else if (terminated !== undefined) summary.reason = terminationReason(terminated)
     else if (at(status, 'ready') === true && at(status, 'state', 'running') !== undefined) {
       isAnyRunning = true

@@ -20,10 +20,12 @@ function kyvernoHealth(policy: KubeObject): Health {
   const status = at(policy, 'status', 'conditionStatus')
   const ready = at(status, 'ready')
   if (ready === undefined) return health(null)
-  const failed = listAt(status, 'conditions').find(condition => textAt(condition, 'status') === 'False')
+  const failedCondition = listAt(status, 'conditions').find(
+    condition => textAt(condition, 'status') === 'False',
+  )
   return ready === true
     ? health('healthy', 'Ready')
-    : withDetails(health('degraded', 'NotReady'), failed, status)
+    : withDetails(health('degraded', 'NotReady'), failedCondition, status)
 }
 
 function gatekeeperHealth(object: KubeObject): Health {

@@ -63,7 +63,7 @@ import {
 } from './starters.ts'
 import { claimReferences, volumeReferences } from './storage.ts'
 import type { Health, KindEntry } from './types.ts'
-import { podSelectorKinds, scaleTarget } from './workloads.ts'
+import { autoscalerReferences, podSelectorKinds } from './workloads.ts'
 
 const getActionsNeedingPods = (health: Health | undefined) =>
   health?.ready === '0/0' ? (['shell', 'forward'] as const) : []
@@ -188,7 +188,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   'autoscaling/HorizontalPodAutoscaler': {
     navGroup: 'Workloads',
     health: autoscalerHealth,
-    references: scaleTarget,
+    references: autoscalerReferences,
     conditions: { positive: ['AbleToScale', 'ScalingActive'] },
     starter: autoscalerStarter,
   },

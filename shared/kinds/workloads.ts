@@ -51,16 +51,16 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
   for (const claim of listAt(spec, 'resourceClaims'))
     add('claims', kinds.resourceClaim, claim, 'resourceClaimName')
   // A StatefulSet's claim template replaces the volume of the same name.
-  const replaced = listAt(object, 'spec', 'volumeClaimTemplates').map(template =>
+  const claimTemplateNames = listAt(object, 'spec', 'volumeClaimTemplates').map(template =>
     textAt(template, 'metadata', 'name'),
   )
   const containers = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(key => listAt(spec, key))
   const mounts = containers.flatMap(container => listAt(container, 'volumeMounts'))
-  const mounted = new Set(mounts.map(mount => textAt(mount, 'name')))
+  const mountedVolumes = new Set(mounts.map(mount => textAt(mount, 'name')))
   for (const volume of listAt(spec, 'volumes')) {
-    if (replaced.includes(textAt(volume, 'name'))) continue
+    if (claimTemplateNames.includes(textAt(volume, 'name'))) continue
     // The kubelet skips a volume that no container mounts. The scheduler still needs its PVC.
-    const isUnused = !mounted.has(textAt(volume, 'name'))
+    const isUnused = !mountedVolumes.has(textAt(volume, 'name'))
     add('mounts', kinds.configMap, at(volume, 'configMap'), 'name', isUnused)
     add('mounts', kinds.secret, at(volume, 'secret'), 'secretName', isUnused)
     add('mounts', kinds.volumeClaim, at(volume, 'persistentVolumeClaim'), 'claimName')
@@ -87,7 +87,7 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
 }
 
 /** The target of a HorizontalPodAutoscaler. */
-export function scaleTarget(object: KubeObject): readonly Reference[] {
+export function autoscalerReferences(object: KubeObject): readonly Reference[] {
   const target = at(object, 'spec', 'scaleTargetRef')
   const { group } = parseApiVersion(textAt(target, 'apiVersion'))
   return referenceByName(

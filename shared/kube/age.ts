@@ -25,14 +25,14 @@ export function formatAge(milliseconds: number): string {
 
 function formatTwoUnits(
   age: number,
-  large: number,
+  largeUnit: number,
   largeName: string,
-  small: number,
+  smallUnit: number,
   smallName: string,
 ): string {
-  const rest = Math.floor((age % large) / small)
-  const whole = `${Math.floor(age / large)}${largeName}`
-  return rest === 0 ? whole : `${whole}${rest}${smallName}`
+  const smallCount = Math.floor((age % largeUnit) / smallUnit)
+  const largePart = `${Math.floor(age / largeUnit)}${largeName}`
+  return smallCount === 0 ? largePart : `${largePart}${smallCount}${smallName}`
 }
 
 const agePattern = /^(?:(\d+)y)?(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/

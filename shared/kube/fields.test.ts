@@ -48,7 +48,7 @@ const object: KubeObject = {
   },
 }
 
-const managers = (...path: (string | number)[]) =>
+const managersAt = (...path: (string | number)[]) =>
   ownersAt(readOwnership(object), path).map(owner => owner.manager)
 
 describe('ownership', () => {
@@ -62,7 +62,7 @@ describe('ownership', () => {
     ['a field inside an atomic list', ['spec', 'rules', 0, 'verbs', 0], ['kubectl']],
     ['a nonexistent path', ['spec', 'missing', 3], []],
   ] as const)('finds the owners of %s', (_name, path, expected) => {
-    expect(managers(...path)).toEqual(expected)
+    expect(managersAt(...path)).toEqual(expected)
   })
 
   it('reports the operation and subresource, and null for an invalid time', () => {

@@ -47,7 +47,7 @@ export function readOwnedFields(object: KubeObject): readonly OwnedFields[] {
 export function readOwnership(object: KubeObject): Ownership {
   const root = newNode(null)
   for (const entry of entriesOf(object)) addEntry(root, entry.fieldsV1, toFieldOwner(entry))
-  return project(root, object, [])
+  return buildOwnership(root, object, [])
 }
 
 /** Returns an empty array if the path has no owner. */
@@ -123,26 +123,26 @@ function addEntry(node: SetNode, set: unknown, owner: FieldOwner): void {
 
 const noOwners: readonly FieldOwner[] = []
 
-function project(node: SetNode | null, value: unknown, inherited: readonly FieldOwner[]): Ownership {
-  const owners = node === null ? inherited : union(node.owners, inherited)
-  const childOwners = node === null ? inherited : union(node.subtreeOwners, inherited)
+function buildOwnership(node: SetNode | null, value: unknown, inherited: readonly FieldOwner[]): Ownership {
+  const owners = node === null ? inherited : mergeOwners(node.owners, inherited)
+  const childOwners = node === null ? inherited : mergeOwners(node.subtreeOwners, inherited)
   const children = new Map<string | number, Ownership>()
   if (node === null && childOwners.length === 0) return { owners, children }
   if (Array.isArray(value)) {
-    const matches = node === null ? null : createItemMatcher(node, value)
+    const findItemNode = node === null ? null : createItemMatcher(node, value)
     for (const [index, item] of value.entries())
-      children.set(index, project(matches?.(item, index) ?? null, item, childOwners))
+      children.set(index, buildOwnership(findItemNode?.(item, index) ?? null, item, childOwners))
   } else if (isMapping(value)) {
     for (const [name, field] of Object.entries(value))
-      children.set(name, project(node?.children.get(`f:${name}`) ?? null, field, childOwners))
+      children.set(name, buildOwnership(node?.children.get(`f:${name}`) ?? null, field, childOwners))
   }
   return { owners, children }
 }
 
-function union(own: readonly FieldOwner[], inherited: readonly FieldOwner[]): readonly FieldOwner[] {
-  if (inherited.length === 0) return own.length === 0 ? noOwners : own
-  if (own.length === 0) return inherited
-  return [...new Set([...own, ...inherited])]
+function mergeOwners(owners: readonly FieldOwner[], inherited: readonly FieldOwner[]): readonly FieldOwner[] {
+  if (inherited.length === 0) return owners.length === 0 ? noOwners : owners
+  if (owners.length === 0) return inherited
+  return [...new Set([...owners, ...inherited])]
 }
 
 /** Indexes the node's children once and returns a lookup from list item to child node. */

@@ -52,5 +52,5 @@ export {
 } from './selector.ts'
 export * from './stringFormats.ts'
 export * from './users.ts'
-export { knownMinor, minorOf, newestMinor } from './version.ts'
+export { minorOf, newestMinor, parseMinorVersion } from './version.ts'
 export { hasHiddenCharacters, hiddenCharacters, hiddenMark, visibleText } from './visible.ts'

@@ -15,7 +15,7 @@ export function byteLength(text: string): number {
   return bytes
 }
 
-const tooLong = (max: number): string => `must be no more than ${max} bytes`
+const tooLongMessage = (max: number): string => `must be no more than ${max} bytes`
 
 const isLabel = (text: string): boolean => /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(text)
 const isSubdomain = (text: string): boolean => text.split('.').every(isLabel)
@@ -25,7 +25,7 @@ function regexError(message: string, pattern: string, examples: readonly string[
 }
 
 export function dnsSubdomainErrors(text: string): readonly string[] {
-  const errors = byteLength(text) > 253 ? [tooLong(253)] : []
+  const errors = byteLength(text) > 253 ? [tooLongMessage(253)] : []
   if (!isSubdomain(text))
     errors.push(
       regexError(
@@ -38,7 +38,7 @@ export function dnsSubdomainErrors(text: string): readonly string[] {
 }
 
 export function dnsLabelErrors(text: string): readonly string[] {
-  const errors = byteLength(text) > 63 ? [tooLong(63)] : []
+  const errors = byteLength(text) > 63 ? [tooLongMessage(63)] : []
   if (isLabel(text)) return errors
   errors.push(
     isSubdomain(text)
@@ -75,14 +75,14 @@ export function qualifiedNameErrors(text: string): readonly string[] {
     errors.push(...prefixErrors.map(error => `prefix part ${error}`))
   }
   if (name === '') errors.push('name part must be non-empty')
-  else if (byteLength(name) > 63) errors.push(`name part ${tooLong(63)}`)
+  else if (byteLength(name) > 63) errors.push(`name part ${tooLongMessage(63)}`)
   if (!/^([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$/.test(name))
     errors.push(`name part ${regexError(labelKeyMessage, labelKey, keyExamples)}`)
   return errors
 }
 
 export function labelValueErrors(text: string): readonly string[] {
-  const errors = byteLength(text) > 63 ? [tooLong(63)] : []
+  const errors = byteLength(text) > 63 ? [tooLongMessage(63)] : []
   if (!/^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$/.test(text))
     errors.push(
       regexError(
@@ -120,10 +120,10 @@ export const maskTrailingDash = (text: string): string =>
   text.length > 1 && text.endsWith('-') ? `${text.slice(0, -2)}a` : text
 
 export function dns1035LabelErrors(text: string): readonly string[] {
-  const errors = byteLength(text) > 63 ? [tooLong(63)] : []
+  const errors = byteLength(text) > 63 ? [tooLongMessage(63)] : []
   return isLabel(text) && /^[a-z]/.test(text) ? errors : [...errors, dns1035Message]
 }
 
 /** Length limits always count bytes, but some of the API server's messages say characters. */
-export const inCharacters = (errors: readonly string[]): readonly string[] =>
+export const withCharacterUnit = (errors: readonly string[]): readonly string[] =>
   errors.map(message => message.replace(/ bytes$/, ' characters'))

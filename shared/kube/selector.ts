@@ -59,11 +59,16 @@ export function toLabelSelector(object: LabelSelectorObject): ParsedSelector<Lab
   ])
 }
 
-function createRequirement(key: string, name: string, rawValues: readonly string[]): LabelRequirement {
-  const operator = expressionOperators.get(name)
-  if (operator === undefined) throw new SelectorSyntaxError(`unknown operator "${name}" for "${key}"`, 0)
+function createRequirement(
+  key: string,
+  operatorName: string,
+  rawValues: readonly string[],
+): LabelRequirement {
+  const operator = expressionOperators.get(operatorName)
+  if (operator === undefined)
+    throw new SelectorSyntaxError(`unknown operator "${operatorName}" for "${key}"`, 0)
   const values = rawValues.map(value => String(value ?? ''))
-  const [error] = requirementErrors(String(key ?? ''), name, values)
+  const [error] = requirementErrors(String(key ?? ''), operatorName, values)
   if (error !== undefined)
     throw new SelectorSyntaxError(`invalid requirement for "${key}": ${error.message}`, 0)
   return { key, operator, values }
@@ -106,36 +111,36 @@ const expressionOperators: ReadonlyMap<string, LabelOperator> = new Map([
 /** A tokenizer that tracks offsets for error messages. */
 class Reader {
   readonly #tokens: readonly { readonly text: string; readonly offset: number }[]
-  readonly #end: number
-  #next = 0
+  readonly #endOffset: number
+  #index = 0
 
   constructor(text: string) {
     this.#tokens = [...text.matchAll(/==|!=|[=!(),<>]|[^\s=!(),<>]+/g)].map(match => ({
       text: match[0],
       offset: match.index,
     }))
-    this.#end = text.length
+    this.#endOffset = text.length
   }
 
   /** The next token, or the empty string at the end. */
   peek(): string {
-    return this.#tokens[this.#next]?.text ?? ''
+    return this.#tokens[this.#index]?.text ?? ''
   }
 
   get offset(): number {
-    return this.#tokens[this.#next]?.offset ?? this.#end
+    return this.#tokens[this.#index]?.offset ?? this.#endOffset
   }
 
   consume(): string {
     const token = this.peek()
-    this.#next++
+    this.#index++
     return token
   }
 
   expect(symbol: string): void {
     if (this.peek() !== symbol)
       throw new SelectorSyntaxError(`expected "${symbol}" ${this.#describePosition()}`, this.offset)
-    this.#next++
+    this.#index++
   }
 
   expectIdentifier(description: string): string {

@@ -5,7 +5,7 @@ import { ContextLines } from './contextLines.ts'
 import { jsonFields } from './fields.ts'
 import { compileFilter, compileSearch } from './filter.ts'
 
-const empty: LogFilter = {
+const emptyFilter: LogFilter = {
   text: '',
   isPattern: false,
   isCaseSensitive: false,
@@ -16,7 +16,7 @@ const empty: LogFilter = {
   around: 0,
 }
 const matches = (filter: Partial<LogFilter>, line: string) => {
-  const { matchesText, matchesFields } = compileFilter({ ...empty, ...filter })
+  const { matchesText, matchesFields } = compileFilter({ ...emptyFilter, ...filter })
   return (matchesText?.(line) ?? true) && (matchesFields?.(line) ?? true)
 }
 
@@ -74,10 +74,10 @@ describe('JSON fields', () => {
     expect(jsonFields('{"id":12345678901234567890}')).toEqual({
       id: process.versions.node.startsWith('20.') ? '12345678901234567000' : '12345678901234567890',
     })
-    const wide = JSON.stringify(
+    const wideLine = JSON.stringify(
       Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [`k${index}`, index])),
     )
-    expect(Object.keys(jsonFields(wide) ?? {})).toHaveLength(100)
+    expect(Object.keys(jsonFields(wideLine) ?? {})).toHaveLength(100)
     expect(jsonFields(JSON.stringify({ a: 'x'.repeat(100_000) }))?.a).toHaveLength(2001)
   })
 

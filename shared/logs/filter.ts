@@ -16,7 +16,7 @@ export interface CompiledFilter {
   /** Null if there are no field conditions. */
   readonly matchesFields: TextMatcher | null
   /** IDs of excluded sources. */
-  readonly hidden: ReadonlySet<number>
+  readonly hiddenSources: ReadonlySet<number>
   readonly contextLines: number
 }
 
@@ -29,7 +29,7 @@ export function compileFilter(filter: LogFilter): CompiledFilter {
     matchesText: matches === null || !isInverted ? matches : line => !matches(line),
     levels: levels.length === 0 ? null : new Set(levels.map(level => (level === 'none' ? null : level))),
     matchesFields: fields.length === 0 ? null : createFieldsMatcher(fields),
-    hidden: new Set(hidden),
+    hiddenSources: new Set(hidden),
     contextLines: text === '' ? 0 : filter.around,
   }
 }
@@ -80,14 +80,14 @@ function describePatternError(pattern: string, error: unknown): string {
 
 /** RE2 reports the whole pattern for an unbalanced parenthesis, so find its position here. */
 function locateUnbalancedParen(pattern: string, reason: string): string {
-  const open: number[] = []
+  const openIndices: number[] = []
   for (let index = 0; index < pattern.length; index++) {
     const character = pattern[index]
     if (character === '\\') index++
-    else if (character === '(') open.push(index)
-    else if (character === ')' && open.pop() === undefined) return ` at character ${index + 1}`
+    else if (character === '(') openIndices.push(index)
+    else if (character === ')' && openIndices.pop() === undefined) return ` at character ${index + 1}`
   }
-  const last = open.at(-1)
+  const last = openIndices.at(-1)
   return last === undefined || !reason.includes(')') ? '' : `, opened at character ${last + 1}`
 }
 
@@ -100,9 +100,9 @@ function createFieldsMatcher(terms: readonly FieldTerm[]): TextMatcher {
 
 function createFieldMatcher({ key, how, value }: FieldTerm): TextMatcher {
   // Skip JSON parsing unless the line contains the key's last segment.
-  const hint = JSON.stringify(key.slice(key.lastIndexOf('.') + 1)).slice(1)
+  const keySuffix = JSON.stringify(key.slice(key.lastIndexOf('.') + 1)).slice(1)
   const getValue = (line: string): string | undefined =>
-    line.includes(hint) ? getJsonField(line, key) : undefined
+    line.includes(keySuffix) ? getJsonField(line, key) : undefined
   switch (how) {
     case 'is':
       return line => getValue(line) === value

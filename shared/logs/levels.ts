@@ -23,12 +23,12 @@ const jsonScanLength = 16_384
 const klog = /^[IWEF]\d{4} \d\d:\d\d:\d\d/
 const klogLevels: Readonly<Record<string, LogLevelName>> = { I: 'info', W: 'warn', E: 'error', F: 'fatal' }
 const logfmt = /(?:^|[\s,{[])(?:level|lvl|severity|loglevel)=["']?([A-Za-z]{2,13})/
-const bracketed =
+const bracketedPattern =
   /[[(<|]\s{0,4}(trace|trc|debug|dbg|info|inf|notice|warn|warning|wrn|error|err|fatal|ftl|critical|crit|alert|emerg|panic)\s{0,6}[\])>|:]/i
-const uppercase =
+const uppercasePattern =
   /(?:^|[^A-Za-z0-9_./=-])(TRACE|DEBUG|INFO|NOTICE|LOG|WARN|WARNING|ERROR|ERR|SEVERE|FATAL|CRITICAL|PANIC)(?![A-Za-z0-9_./=-])/
 /** Matches a level at the start of the line or after a leading timestamp. */
-const leading =
+const leadingPattern =
   /^(?:[\dT:.,/+\-Z \t]{0,40})(trace|debug|info|notice|warn|warning|error|fatal|critical|panic)(?::|\s+-\s|\t)/i
 
 /**
@@ -37,9 +37,10 @@ const leading =
  * @param text the line without escape sequences; only the first 16,384 characters are needed
  */
 export function detectLevel(text: string): LogLevelName | null {
-  const first = text.charCodeAt(0)
-  if (first === 0x7b /* { */) return detectJsonLevel(text)
-  if ((first === 0x20 || first === 0x09) && text.trimStart().startsWith('{')) return detectJsonLevel(text)
+  const firstCode = text.charCodeAt(0)
+  if (firstCode === 0x7b /* { */) return detectJsonLevel(text)
+  if ((firstCode === 0x20 || firstCode === 0x09) && text.trimStart().startsWith('{'))
+    return detectJsonLevel(text)
   const head = text.length > headLength ? text.slice(0, headLength) : text
   if (klog.test(head)) return klogLevels[head[0] ?? ''] ?? null
   const [, logfmtLevel] = logfmt.exec(head) ?? []
@@ -49,7 +50,7 @@ export function detectLevel(text: string): LogLevelName | null {
 
 /** The earliest keyword wins. */
 function detectKeywordLevel(head: string): LogLevelName | null {
-  const matches = [leading.exec(head), bracketed.exec(head), uppercase.exec(head)]
+  const matches = [leadingPattern.exec(head), bracketedPattern.exec(head), uppercasePattern.exec(head)]
   let best: LogLevelName | null = null
   let bestOffset = Number.POSITIVE_INFINITY
   for (const match of matches) {

@@ -39,7 +39,11 @@ export function nearestOf256(index: number): number {
     return nearestColor(gray, gray, gray)
   }
   const cube = index - 16
-  return nearestColor(level(Math.floor(cube / 36)), level(Math.floor(cube / 6) % 6), level(cube % 6))
+  return nearestColor(
+    toChannelValue(Math.floor(cube / 36)),
+    toChannelValue(Math.floor(cube / 6) % 6),
+    toChannelValue(cube % 6),
+  )
 }
 
-const level = (step: number): number => (step === 0 ? 0 : 55 + step * 40)
+const toChannelValue = (step: number): number => (step === 0 ? 0 : 55 + step * 40)

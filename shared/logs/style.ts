@@ -43,13 +43,13 @@ export function applySgr(style: Style, parameters: string): Style {
   return next
 }
 
-function applyCode(style: Style, code: number, part: string | undefined): Style {
+function applyCode(style: Style, code: number, subparameter: string | undefined): Style {
   if (code >= 30 && code <= 37) return { ...style, color: code - 30 }
   if (code >= 90 && code <= 97) return { ...style, color: code - 90 + 8 }
   if (code >= 40 && code <= 47) return { ...style, background: code - 40 }
   if (code >= 100 && code <= 107) return { ...style, background: code - 100 + 8 }
   if (code === 0) return plainStyle
-  if (code === 4) return { ...style, isUnderlined: part !== '0' }
+  if (code === 4) return { ...style, isUnderlined: subparameter !== '0' }
   return code in changesByCode ? { ...style, ...changesByCode[code] } : style
 }
 

@@ -25,12 +25,12 @@ export class BlockEntries {
     for (const [index, entry] of entries.entries()) {
       if (entry.isKept) entry.change()
       else this.#remove(entries, index)
-      if (entry.added.length === 0) continue
+      if (entry.additions.length === 0) continue
       const offset = lines.entryEnd(entry.to, this.#column)
       this.#editor.push(
         offset,
         offset,
-        this.#editor.lineEnd + ' '.repeat(this.#column) + this.#format(entry.added),
+        this.#editor.lineEnd + ' '.repeat(this.#column) + this.#format(entry.additions),
       )
     }
   }
@@ -58,13 +58,13 @@ export class BlockEntries {
     const next = entries[index + 1]
     if (entry === undefined) return
     const end = lines.lineEnd(entry.to)
-    const between = next === undefined ? '' : text.slice(lines.nextLineStart(entry.to), next.from)
-    if (next?.isKept === true && between.trim() === '') {
+    const textBetween = next === undefined ? '' : text.slice(lines.nextLineStart(entry.to), next.from)
+    if (next?.isKept === true && textBetween.trim() === '') {
       this.#editor.push(entry.from, next.from, '')
       return
     }
-    const blanks = /[ \t]*$/.exec(text.slice(lines.lineStart(entry.from), entry.from))?.[0].length ?? 0
-    this.#editor.push(entry.from - blanks, end, '')
+    const blankCount = /[ \t]*$/.exec(text.slice(lines.lineStart(entry.from), entry.from))?.[0].length ?? 0
+    this.#editor.push(entry.from - blankCount, end, '')
   }
 
   /** Reorders items along with their leading comments. */
@@ -83,8 +83,8 @@ export class BlockEntries {
       const start = from === 0 ? first.from : lines.nextLineStart(items[from - 1]?.to ?? 0)
       const end = lines.lineEnd(item.to)
       const edits = this.#editor.capture(change)
-      const moved = edits.map(edit => ({ ...edit, from: edit.from - start, to: edit.to - start }))
-      return (from === 0 ? indent : '') + applyEdits(text.slice(start, end), moved)
+      const relativeEdits = edits.map(edit => ({ ...edit, from: edit.from - start, to: edit.to - start }))
+      return (from === 0 ? indent : '') + applyEdits(text.slice(start, end), relativeEdits)
     })
     this.#editor.push(first.from, lines.lineEnd(last.to), pieces.join(lineEnd).slice(indent.length))
   }

@@ -131,11 +131,11 @@ function addQuotesFix(node: ScalarNode) {
 
 /** Validates an object's apiVersion, kind, name, namespace, labels and annotations. */
 export function checkObject(root: MapNode, problems: ProblemList): void {
-  const head = { from: root.from, to: root.from + 1 }
+  const startRange = { from: root.from, to: root.from + 1 }
   for (const name of ['apiVersion', 'kind'] as const) {
     const entry = findEntry(root, name)
     const value = entry?.value ?? null
-    if (entry === null) problems.add('error', `The field ${name} is missing.`, head)
+    if (entry === null) problems.add('error', `The field ${name} is missing.`, startRange)
     else if (
       value?.type !== 'alias' &&
       (value?.type !== 'scalar' || typeof value.value !== 'string' || value.value === '')

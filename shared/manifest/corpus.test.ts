@@ -10,21 +10,21 @@ import { parseManifest } from './parse.ts'
 import { findPathRange } from './pathRange.ts'
 
 const sharedDir = process.env.GATEHOUSE_SHARED ?? path.join(import.meta.dirname, '../../../shared')
-const folder = path.join(sharedDir, 'corpus')
-const hasCorpus = existsSync(folder)
-if (!hasCorpus) console.warn(`skipped: no corpus at ${folder}; set GATEHOUSE_SHARED to its parent`)
+const corpusDir = path.join(sharedDir, 'corpus')
+const hasCorpus = existsSync(corpusDir)
+if (!hasCorpus) console.warn(`skipped: no corpus at ${corpusDir}; set GATEHOUSE_SHARED to its parent`)
 
 /** Larger files are tested separately. */
 const maxCharacters = 100_000
 
 const files = !hasCorpus
   ? []
-  : readdirSync(folder, { withFileTypes: true, recursive: true })
+  : readdirSync(corpusDir, { withFileTypes: true, recursive: true })
       .filter(entry => entry.isFile() && entry.name.endsWith('.yaml'))
       .map(entry => path.join(entry.parentPath, entry.name))
       .sort()
       .map(file => ({
-        name: path.relative(folder, file).replaceAll(path.sep, '/'),
+        name: path.relative(corpusDir, file).replaceAll(path.sep, '/'),
         text: readFileSync(file, 'utf8'),
       }))
 const smallFiles = files.filter(({ text }) => text.length < maxCharacters)
@@ -142,12 +142,14 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
           )
           if (leaf === undefined) continue
           leaf.parent[leaf.key] = pick(sampleStrings.filter(sample => !sample.includes('\n')))
-          const changed = applyEdits(text, computeEdits(text, index, after))
-          const lines = changed.split('\n')
-          const changedLines = text.split('\n').filter((line, position) => line !== lines[position]).length
+          const editedText = applyEdits(text, computeEdits(text, index, after))
+          const lines = editedText.split('\n')
+          const changedLineCount = text
+            .split('\n')
+            .filter((line, position) => line !== lines[position]).length
           expect(lines.length, name).toBe(text.split('\n').length)
-          expect(changedLines, `${name} ${leaf.path.join('.')}`).toBeLessThanOrEqual(1)
-          expect(parseManifest(changed).documents[index]?.value, name).toEqual(after)
+          expect(changedLineCount, `${name} ${leaf.path.join('.')}`).toBeLessThanOrEqual(1)
+          expect(parseManifest(editedText).documents[index]?.value, name).toEqual(after)
           count++
         }
     expect(count).toBeGreaterThan(250)
@@ -170,13 +172,14 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
             pick(['set', 'set', 'remove', 'add', 'reverse', 'rename']),
             random() < 0.6 ? pick(sampleStrings) : pick(sampleValues),
           )
-          const changed = applyEdits(text, computeEdits(text, index, after))
-          const parsed = parseManifest(changed).documents[index]?.value
+          const editedText = applyEdits(text, computeEdits(text, index, after))
+          const parsed = parseManifest(editedText).documents[index]?.value
           const expected = fieldPath.length === 0 ? after : normalizeEmptyStrings(after)
-          expect(compare(normalizeEmptyStrings(parsed), expected).type, `${name} ${fieldPath.join('.')}`).toBe(
-            'same',
-          )
-          if (text.includes('\r\n')) expect(changed, name).not.toMatch(/[^\r]\n/)
+          expect(
+            compare(normalizeEmptyStrings(parsed), expected).type,
+            `${name} ${fieldPath.join('.')}`,
+          ).toBe('same')
+          if (text.includes('\r\n')) expect(editedText, name).not.toMatch(/[^\r]\n/)
           count++
         }
     expect(count).toBeGreaterThan(250)

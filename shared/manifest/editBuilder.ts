@@ -20,7 +20,7 @@ export class EditBuilder implements EditCollector {
   readonly #tree: TreeDocument
   readonly #replacer: ValueReplacer
   /** The new values of anchored nodes, which their aliases will resolve to. */
-  readonly #anchored = new Map<TreeNode, unknown>()
+  readonly #anchorValues = new Map<TreeNode, unknown>()
   readonly #hasAliases: boolean
   #edits: TextEdit[] = []
 
@@ -59,7 +59,7 @@ export class EditBuilder implements EditCollector {
 
   #change(slot: Slot, diff: DiffNode, before: unknown, after: unknown, shape: Shape): void {
     const { node } = slot
-    if (node !== null && node.anchor !== null) this.#anchored.set(node, after)
+    if (node !== null && node.anchor !== null) this.#anchorValues.set(node, after)
     const isSame = diff.type === 'same'
     if (isSame && (!this.#hasAliases || node === null || node.type === 'scalar')) return
     if (node?.type === 'alias') this.#changeAlias(slot, node.target, after)
@@ -73,8 +73,8 @@ export class EditBuilder implements EditCollector {
 
   /** Keeps an alias if its anchor has the desired value. */
   #changeAlias(slot: Slot, target: TreeNode | null, after: unknown): void {
-    const isKept = target !== null && this.#anchored.has(target)
-    if (!isKept || compare(this.#anchored.get(target), after).type !== 'same')
+    const isKept = target !== null && this.#anchorValues.has(target)
+    if (!isKept || compare(this.#anchorValues.get(target), after).type !== 'same')
       this.#replacer.replace(slot, after)
   }
 
@@ -93,7 +93,7 @@ export class EditBuilder implements EditCollector {
   }
 
   #changeMap(node: MapNode, slot: Slot, diff: DiffNode, before: Fields, after: Fields, shape: Shape): void {
-    const states = getFieldStates(node, after, this.#anchored)
+    const states = getFieldStates(node, after, this.#anchorValues)
     if (!node.entries.some(states.isKept)) {
       this.#replacer.replace(slot, after)
       return
@@ -115,12 +115,12 @@ export class EditBuilder implements EditCollector {
         from: entry.from,
         to: entry.to,
         isKept: states.isKept(entry),
-        added: following.get(entry) ?? [],
+        additions: following.get(entry) ?? [],
         change,
       }
     })
-    const [head] = node.entries
-    const hasQuotedKeys = head?.key.type === 'scalar' && head.key.style === 'double'
+    const [firstEntry] = node.entries
+    const hasQuotedKeys = firstEntry?.key.type === 'scalar' && firstEntry.key.style === 'double'
     const writer = node.isFlow ? new FlowEntries(this, node, hasQuotedKeys) : new BlockEntries(this, column)
     writer.write(entries, prepended)
   }
@@ -171,7 +171,7 @@ export class EditBuilder implements EditCollector {
         from,
         to,
         isKept: target !== null,
-        added: following.get(index) ?? [],
+        additions: following.get(index) ?? [],
         change: createChange(index, target, pair?.node),
       }
     })
@@ -199,11 +199,19 @@ function sortEdits(edits: TextEdit[]): readonly TextEdit[] {
 /** Trims the prefix and suffix that an edit shares with the text it replaces. */
 function trimEdit(text: string, { from, to, insert }: TextEdit): TextEdit {
   const minLength = Math.min(to - from, insert.length)
-  let start = 0
-  while (start < minLength && text[from + start] === insert[start]) start++
-  let end = 0
-  while (end < minLength - start && text[to - 1 - end] === insert[insert.length - 1 - end]) end++
-  return { from: from + start, to: to - end, insert: insert.slice(start, insert.length - end) }
+  let prefixLength = 0
+  while (prefixLength < minLength && text[from + prefixLength] === insert[prefixLength]) prefixLength++
+  let suffixLength = 0
+  while (
+    suffixLength < minLength - prefixLength &&
+    text[to - 1 - suffixLength] === insert[insert.length - 1 - suffixLength]
+  )
+    suffixLength++
+  return {
+    from: from + prefixLength,
+    to: to - suffixLength,
+    insert: insert.slice(prefixLength, insert.length - suffixLength),
+  }
 }
 
 /** Merges adjacent edits so that their order is unambiguous. */

@@ -19,7 +19,7 @@ export interface SourceEntry {
   readonly to: number
   readonly isKept: boolean
   /** Entries to insert after this one. */
-  readonly added: readonly Addition[]
+  readonly additions: readonly Addition[]
 }
 
 export interface Addition {

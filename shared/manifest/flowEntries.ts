@@ -26,31 +26,36 @@ export class FlowEntries {
         prepended.map(added => `${this.#format(added)},${separator}`).join(''),
       )
     }
-    const lastKept = entries.findLastIndex(entry => entry.isKept)
-    for (const [index, entry] of entries.slice(0, lastKept + 1).entries()) {
+    const lastKeptIndex = entries.findLastIndex(entry => entry.isKept)
+    for (const [index, entry] of entries.slice(0, lastKeptIndex + 1).entries()) {
       if (entry.isKept) entry.change()
       else this.#remove(entries, index)
-      if (entry.added.length > 0 && (index < lastKept || lastKept === entries.length - 1)) this.#add(entry)
+      if (entry.additions.length > 0 && (index < lastKeptIndex || lastKeptIndex === entries.length - 1))
+        this.#add(entry)
     }
-    if (lastKept < entries.length - 1) this.#replaceTail(entries, lastKept)
+    if (lastKeptIndex < entries.length - 1) this.#replaceTail(entries, lastKeptIndex)
   }
 
   /** Replaces everything after the last kept entry with its additions. */
-  #replaceTail(entries: readonly EditableEntry[], lastKept: number): void {
+  #replaceTail(entries: readonly EditableEntry[], lastKeptIndex: number): void {
     const { text, lines } = this.#editor
-    const keptEntry = entries[lastKept]
+    const keptEntry = entries[lastKeptIndex]
     const lastEntry = entries.at(-1)
     if (keptEntry === undefined || lastEntry === undefined) return
     const { separator } = this.#getLayout(keptEntry.from)
     const rest = text.slice(keptEntry.to, Math.min(lines.lineEnd(keptEntry.to), lastEntry.to))
     const comment = /^\s*,(\s*#.*)$/.exec(rest)?.[1] ?? ''
-    const added = keptEntry.added.map(addition => separator + this.#format(addition)).join(',')
+    const addedText = keptEntry.additions.map(addition => separator + this.#format(addition)).join(',')
     // A comment runs to the end of the line, so start a new one.
     const gap = comment !== '' && !separator.includes('\n') ? this.#editor.lineEnd : ''
-    this.#editor.push(keptEntry.to, lastEntry.to, added === '' ? comment : `,${comment}${gap}${added}`)
+    this.#editor.push(
+      keptEntry.to,
+      lastEntry.to,
+      addedText === '' ? comment : `,${comment}${gap}${addedText}`,
+    )
   }
 
-  #add({ from, to, added }: EditableEntry): void {
+  #add({ from, to, additions }: EditableEntry): void {
     const { text, lines } = this.#editor
     const { separator, isOwnLine } = this.#getLayout(from)
     const endOfLine = lines.lineEnd(to)
@@ -58,9 +63,10 @@ export class FlowEntries {
       this.#editor.push(
         endOfLine,
         endOfLine,
-        added.map(addition => `${separator}${this.#format(addition)},`).join(''),
+        additions.map(addition => `${separator}${this.#format(addition)},`).join(''),
       )
-    else this.#editor.push(to, to, added.map(addition => `,${separator}${this.#format(addition)}`).join(''))
+    else
+      this.#editor.push(to, to, additions.map(addition => `,${separator}${this.#format(addition)}`).join(''))
   }
 
   #remove(entries: readonly EditableEntry[], index: number): void {
@@ -83,8 +89,12 @@ export class FlowEntries {
       const item = from === null ? undefined : items[from]
       if (item === undefined) return formatFlowValue(value, this.#hasQuotedKeys)
       const edits = this.#editor.capture(change)
-      const moved = edits.map(edit => ({ ...edit, from: edit.from - item.from, to: edit.to - item.from }))
-      return applyEdits(this.#editor.text.slice(item.from, item.to), moved)
+      const relativeEdits = edits.map(edit => ({
+        ...edit,
+        from: edit.from - item.from,
+        to: edit.to - item.from,
+      }))
+      return applyEdits(this.#editor.text.slice(item.from, item.to), relativeEdits)
     })
     this.#editor.push(this.#node.start, this.#node.to, `[${pieces.join(', ')}]`)
   }

@@ -27,25 +27,25 @@ export class LimitError extends Error {
 
 /** Tracks parsed content against `manifestLimits`. */
 export class Budget {
-  nodes = 0
-  #characters = 0
-  #lines = 0
+  nodeCount = 0
+  #characterCount = 0
+  #lineCount = 0
 
   get isExceeded(): boolean {
     const { nodes, characters, lines } = manifestLimits
-    return this.nodes > nodes || this.#characters > characters || this.#lines > lines
+    return this.nodeCount > nodes || this.#characterCount > characters || this.#lineCount > lines
   }
 
   /** @throws LimitError */
   addLines(lines: number): void {
-    this.#lines += lines
-    if (this.#lines > manifestLimits.lines) throw new LimitError('lines')
+    this.#lineCount += lines
+    if (this.#lineCount > manifestLimits.lines) throw new LimitError('lines')
   }
 
   /** @throws LimitError */
   addNode(characters = 0): void {
-    this.#characters += characters
-    if (++this.nodes > manifestLimits.nodes) throw new LimitError('nodes')
-    if (this.#characters > manifestLimits.characters) throw new LimitError('characters')
+    this.#characterCount += characters
+    if (++this.nodeCount > manifestLimits.nodes) throw new LimitError('nodes')
+    if (this.#characterCount > manifestLimits.characters) throw new LimitError('characters')
   }
 }

@@ -58,9 +58,9 @@ function isSimilar(before: unknown, after: unknown): boolean {
     return Array.isArray(before) === Array.isArray(after) && isMapping(before) === isMapping(after)
   const names = Object.keys(before)
   const afterNames = Object.keys(after)
-  const common = names.filter(name => Object.hasOwn(after, name))
-  if (common.length === names.length && common.length === afterNames.length) return true
-  const equalCount = common.filter(
+  const commonNames = names.filter(name => Object.hasOwn(after, name))
+  if (commonNames.length === names.length && commonNames.length === afterNames.length) return true
+  const equalCount = commonNames.filter(
     name => JSON.stringify(before[name]) === JSON.stringify(after[name]),
   ).length
   return equalCount * 2 >= Math.max(names.length, afterNames.length)
@@ -82,14 +82,14 @@ export function getListAdditions(
 ): Additions<number> {
   const prepended: Addition[] = []
   const following = new Map<number, Addition[]>()
-  let last = -1
+  let previousIndex = -1
   for (const { from, to } of pairs) {
     if (to === null) continue
-    const added = { name: null, value: after[to] }
-    if (from !== null) last = from
-    else if (last < 0) prepended.push(added)
-    else if (following.has(last)) following.get(last)?.push(added)
-    else following.set(last, [added])
+    const addition = { name: null, value: after[to] }
+    if (from !== null) previousIndex = from
+    else if (previousIndex < 0) prepended.push(addition)
+    else if (following.has(previousIndex)) following.get(previousIndex)?.push(addition)
+    else following.set(previousIndex, [addition])
   }
   return { prepended, following }
 }

@@ -17,12 +17,12 @@ export interface FieldStates {
 export function getFieldStates(
   node: MapNode,
   after: Fields,
-  anchored: ReadonlyMap<TreeNode, unknown>,
+  anchorValues: ReadonlyMap<TreeNode, unknown>,
 ): FieldStates {
   const ownEntries = new Map<string, MapEntry>()
   for (const entry of node.entries)
     if (!entry.isMerge && entry.name !== null) ownEntries.set(entry.name, entry)
-  const merged = mergedValues(node, anchored)
+  const merged = mergedValues(node, anchorValues)
   const lastMerge = node.entries.findLastIndex(entry => entry.isMerge)
   const namesAfterMerge = new Set(node.entries.slice(lastMerge + 1).map(entry => entry.name))
   const isInAfter = (name: string): boolean => Object.hasOwn(after, name) && after[name] !== undefined
@@ -40,14 +40,17 @@ export function getFieldStates(
   }
 }
 
-function mergedValues(node: MapNode, anchored: ReadonlyMap<TreeNode, unknown>): ReadonlyMap<string, unknown> {
+function mergedValues(
+  node: MapNode,
+  anchorValues: ReadonlyMap<TreeNode, unknown>,
+): ReadonlyMap<string, unknown> {
   const values = new Map<string, unknown>()
   for (const { isMerge, value } of node.entries) {
     if (!isMerge) continue
     const sources = value?.type === 'list' ? value.items.map(item => item.value).reverse() : [value]
     for (const source of sources) {
       const target = source?.type === 'alias' ? source.target : source
-      const fields = target === null ? null : anchored.get(target)
+      const fields = target === null ? null : anchorValues.get(target)
       if (isMapping(fields)) for (const [name, field] of Object.entries(fields)) values.set(name, field)
     }
   }
@@ -71,19 +74,19 @@ export function getMapAdditions(
   { isKept, isPresent }: FieldStates,
 ): Additions<MapEntry> {
   const keptEntries = new Map(node.entries.filter(isKept).map(entry => [entry.name, entry]))
-  const end = node.entries.some(entry => entry.isMerge && isKept(entry))
+  const finalEntry = node.entries.some(entry => entry.isMerge && isKept(entry))
     ? node.entries.findLast(isKept)
     : undefined
   const prepended: Addition[] = []
   const following = new Map<MapEntry, Addition[]>()
-  let last: MapEntry | undefined
+  let previousEntry: MapEntry | undefined
   for (const [name, value] of Object.entries(after)) {
     if (value === undefined) continue
     if (isPresent(name)) {
-      last = keptEntries.get(name) ?? last
+      previousEntry = keptEntries.get(name) ?? previousEntry
       continue
     }
-    const predecessor = end ?? last
+    const predecessor = finalEntry ?? previousEntry
     if (predecessor === undefined) prepended.push({ name, value })
     else if (following.has(predecessor)) following.get(predecessor)?.push({ name, value })
     else following.set(predecessor, [{ name, value }])

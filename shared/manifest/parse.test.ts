@@ -6,7 +6,7 @@ import { expandLists } from './lists.ts'
 import { parseManifest } from './parse.ts'
 import type { ManifestProblem } from './problems.ts'
 
-const head = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n'
+const configMapHeader = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n'
 
 const firstValue = (text: string): unknown => parseManifest(text).documents[0]?.value
 const getProblems = (
@@ -48,11 +48,11 @@ it.each([
 ])('parses %j as %s, like the API server', (text, json) => {
   expect(getProblems(`${text}\n`).filter(({ severity }) => severity === 'error')).toEqual([])
   expect(JSON.stringify(sortKeys(firstValue(`${text}\n`)))).toBe(
-    JSON.stringify(sortKeys(JSON.parse(json, keepDigits))),
+    JSON.stringify(sortKeys(JSON.parse(json, reviveBigInt))),
   )
 })
 
-function keepDigits(_key: string, value: unknown, context?: { readonly source?: string }): unknown {
+function reviveBigInt(_key: string, value: unknown, context?: { readonly source?: string }): unknown {
   const source = context?.source ?? ''
   return typeof value === 'number' &&
     /^-?\d{16,19}$|^1844674407370955161\d$/.test(source) &&
@@ -119,13 +119,13 @@ it.each([
   ['annotations: {foo: x, bar: }', 'note', /annotation bar has no value/],
   ['labels: {"": x}', 'error', /label key must not be empty/],
 ] as const)('reports the metadata %j with severity %s', (fields, severity, message) => {
-  expect(getProblems(`${head}  ${fields}\n`)).toContainEqual(
+  expect(getProblems(`${configMapHeader}  ${fields}\n`)).toContainEqual(
     expect.objectContaining({ severity, message: expect.stringMatching(message) }),
   )
 })
 
 it('reads a null label as an empty string and keeps the other labels', () => {
-  const text = `${head}  labels:\n    a: x\n    b:\n    node-role.kubernetes.io/worker: ""\n`
+  const text = `${configMapHeader}  labels:\n    a: x\n    b:\n    node-role.kubernetes.io/worker: ""\n`
   expect(parseManifest(text).documents[0]?.object?.metadata.labels).toEqual({
     a: 'x',
     b: '',
@@ -164,7 +164,7 @@ it.each([
 
 it('skips empty and null documents and expands Lists', () => {
   const item = (name: string): string => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}`
-  const text = `# first\n---\n---\nnull\n---\n${head}---\napiVersion: v1\nkind: List\nitems: [${item('b')}, ${item('c')}]\n`
+  const text = `# first\n---\n---\nnull\n---\n${configMapHeader}---\napiVersion: v1\nkind: List\nitems: [${item('b')}, ${item('c')}]\n`
   const { documents, problems } = parseManifest(text)
   expect(problems).toEqual([])
   expect(documents.map(({ isEmpty }) => isEmpty)).toEqual(

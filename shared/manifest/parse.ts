@@ -107,7 +107,12 @@ export function parseText(
     trees.splice(0, trees.length, { ...wholeText, root: null, isBroken: true })
     documents.splice(0, documents.length, { ...wholeText, object: null, value: undefined, isEmpty: false })
   }
-  return { text, lines, trees, manifest: { documents, problems: problems.all(), nodeCount: budget.nodes } }
+  return {
+    text,
+    lines,
+    trees,
+    manifest: { documents, problems: problems.all(), nodeCount: budget.nodeCount },
+  }
 }
 
 export const notAnObject =

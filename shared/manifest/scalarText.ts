@@ -23,12 +23,12 @@ export function formatScalarReplacement(
   context: ScalarContext,
 ): string {
   if (typeof after !== 'string') return formatInSameBase(source, node.value, after) ?? yamlScalar(after)
-  for (const candidate of candidates(node, source, after, context))
+  for (const candidate of generateCandidates(node, source, after, context))
     if (candidate !== null && roundTrips(candidate, after, context)) return candidate
   return doubleQuoted(after)
 }
 
-function* candidates(
+function* generateCandidates(
   node: ScalarNode,
   source: string,
   after: string,
@@ -56,10 +56,10 @@ function* candidates(
 function reformatLiteral(source: string, after: string, context: ScalarContext): string | null {
   const match = /^[|>]([-+]?)([1-9]?)([-+]?)([^\r\n]*)/.exec(source)
   if (match === null) return null
-  const [header = '', , indentIndicator = '', , rest = ''] = match
-  const first = /\n( *)[^\s]/.exec(source.slice(header.length))
-  const indent = first?.[1] ?? ' '.repeat(Math.max(0, context.column) + 2)
-  return formatBlock(after, indentIndicator, rest, indent, context.lineEnd)
+  const [header = '', , indentIndicator = '', , headerSuffix = ''] = match
+  const firstLine = /\n( *)[^\s]/.exec(source.slice(header.length))
+  const indent = firstLine?.[1] ?? ' '.repeat(Math.max(0, context.column) + 2)
+  return formatBlock(after, indentIndicator, headerSuffix, indent, context.lineEnd)
 }
 
 function formatLiteral(after: string, context: ScalarContext): string | null {
@@ -70,7 +70,7 @@ function formatLiteral(after: string, context: ScalarContext): string | null {
 function formatBlock(
   text: string,
   indentIndicator: string,
-  rest: string,
+  headerSuffix: string,
   indent: string,
   lineEnd: string,
 ): string | null {
@@ -80,7 +80,7 @@ function formatBlock(
   const chomping = trailingNewlines === 0 ? '-' : trailingNewlines === 1 ? '' : '+'
   const lines = body.split('\n').map(line => (line === '' ? '' : indent + line))
   for (let index = 1; index < trailingNewlines; index++) lines.push('')
-  return [`|${indentIndicator}${chomping}${rest}`, ...lines].join(lineEnd)
+  return [`|${indentIndicator}${chomping}${headerSuffix}`, ...lines].join(lineEnd)
 }
 
 /** Whether `candidate` parses back to `value` in this context. */

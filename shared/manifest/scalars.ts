@@ -20,17 +20,17 @@ function toEntries<Value>(value: Value, spellings: string): (readonly [string, V
   return spellings.split(' ').map(text => [text, value] as const)
 }
 
-const float = /^[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?$/
-const integer = /^([-+]?)(?:0[xX]([0-9a-fA-F]+)|0[bB]([01]+)|0[oO]?([0-7]+)|(0|[1-9][0-9]*))$/
+const floatPattern = /^[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?$/
+const integerPattern = /^([-+]?)(?:0[xX]([0-9a-fA-F]+)|0[bB]([01]+)|0[oO]?([0-7]+)|(0|[1-9][0-9]*))$/
 const minInt64 = -(2n ** 63n)
 const maxUint64 = 2n ** 64n - 1n
 
 /** Returns the scalar's JSON value. Integers beyond 2^53 become bigints. */
 export function resolvePlainScalar(text: string): string | number | bigint | boolean | null {
   if (text === '') return null
-  const first = text.charCodeAt(0)
-  const isDigit = first >= 0x30 && first <= 0x39
-  if (isDigit || first === 0x2b || first === 0x2d || first === 0x2e) return resolveNumber(text)
+  const firstCode = text.charCodeAt(0)
+  const isDigit = firstCode >= 0x30 && firstCode <= 0x39
+  if (isDigit || firstCode === 0x2b || firstCode === 0x2d || firstCode === 0x2e) return resolveNumber(text)
   if (text.length > 5) return text
   const keyword = keywords.get(text)
   return keyword === undefined ? text : keyword
@@ -44,7 +44,7 @@ function resolveNumber(text: string): string | number | bigint {
   if (text.startsWith('.') && /(?<!\d)_|_(?!\d)/.test(text)) return text
   const intValue = parseInteger(digits)
   if (intValue !== null) return intValue
-  return float.test(digits) ? resolveFloat(digits, text) : text
+  return floatPattern.test(digits) ? resolveFloat(digits, text) : text
 }
 
 function resolveFloat(digits: string, text: string): string | number {
@@ -54,7 +54,7 @@ function resolveFloat(digits: string, text: string): string | number {
 
 /** Parses an int64 or uint64. Returns null for anything else. */
 function parseInteger(digits: string): number | bigint | null {
-  const match = integer.exec(digits.replace(/^0b([-+])/, '$10b'))
+  const match = integerPattern.exec(digits.replace(/^0b([-+])/, '$10b'))
   if (match === null) return null
   const [, sign = '', hexadecimal, binary, octal, decimal = ''] = match
   if (decimal !== '' && decimal.length < 16) return Number(sign === '-' ? `-${decimal}` : decimal) + 0
@@ -94,9 +94,9 @@ function floatKeyName(value: number): string {
   if (value === 0) return Object.is(value, -0) ? '-0' : '0'
   let digits = 1
   while (Math.fround(Number(value.toPrecision(digits))) !== value) digits++
-  const short = Number(value.toPrecision(digits))
-  const isFixed = Math.abs(short) >= 1e-4 && Math.abs(short) < 1e6
-  return isFixed ? String(short) : short.toExponential().replace(/(?<=e[-+])\d$/, '0$&')
+  const rounded = Number(value.toPrecision(digits))
+  const isFixed = Math.abs(rounded) >= 1e-4 && Math.abs(rounded) < 1e6
+  return isFixed ? String(rounded) : rounded.toExponential().replace(/(?<=e[-+])\d$/, '0$&')
 }
 
 /** Booleans in YAML 1.1 that are strings in YAML 1.2. */

@@ -66,10 +66,10 @@ it.each([
 })
 
 it('offers fixes for misspelled fields and enum values', () => {
-  const [unknown] = validateSpec('  replica: 1\n')
-  expect(unknown?.fix?.edits.map(({ insert }) => insert)).toEqual(['replicas'])
-  const [choice] = validateSpec('  policy: always\n')
-  expect(choice?.fix?.edits.map(({ insert }) => insert)).toEqual(['Always'])
+  const [fieldProblem] = validateSpec('  replica: 1\n')
+  expect(fieldProblem?.fix?.edits.map(({ insert }) => insert)).toEqual(['replicas'])
+  const [enumProblem] = validateSpec('  policy: always\n')
+  expect(enumProblem?.fix?.edits.map(({ insert }) => insert)).toEqual(['Always'])
 })
 
 it('skips required fields in a partial document', () => {

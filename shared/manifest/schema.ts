@@ -7,12 +7,12 @@ export interface FieldSchema {
   readonly format: string
   readonly description: string
   readonly isIntOrString: boolean
-  readonly isOpen: boolean
+  readonly allowsUnknownFields: boolean
   readonly required: readonly string[]
   readonly choices: readonly unknown[] | null
   readonly defaultValue: unknown
   readonly keywords: Fields
-  readonly names: readonly string[]
+  readonly propertyNames: readonly string[]
   field(name: string): FieldSchema | null
   item(): FieldSchema | null
 }
@@ -55,7 +55,7 @@ function createFieldSchema(
     format: typeof target.format === 'string' ? target.format : '',
     description: stringOf(getKeyword('description')),
     isIntOrString: target['x-kubernetes-int-or-string'] === true || target.format === 'int-or-string',
-    isOpen:
+    allowsUnknownFields:
       isEmbedded ||
       target['x-kubernetes-preserve-unknown-fields'] === true ||
       extra === true ||
@@ -65,7 +65,7 @@ function createFieldSchema(
     choices: Array.isArray(target.enum) ? target.enum : null,
     defaultValue: getKeyword('default'),
     keywords: target,
-    names: properties === null ? [] : Object.keys(properties),
+    propertyNames: properties === null ? [] : Object.keys(properties),
     field: name => {
       if (properties !== null && Object.hasOwn(properties, name)) return resolve(properties[name])
       return resolve(extra)

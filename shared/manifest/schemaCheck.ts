@@ -39,20 +39,21 @@ export class SchemaCheck {
       if (entry.isMerge || entry.name === null) continue
       const childSchema = schema.field(entry.name)
       if (childSchema !== null) this.check(entry.value, childSchema, entry.name, alias)
-      else if (!schema.isOpen && entry.name !== '') this.#reportUnknownField(entry, schema, alias)
+      else if (!schema.allowsUnknownFields && entry.name !== '')
+        this.#reportUnknownField(entry, schema, alias)
     }
     if (this.#isPartial || node.entries.some(entry => entry.isMerge)) return
-    for (const missing of schema.required)
-      if (!node.entries.some(entry => entry.name === missing))
+    for (const requiredName of schema.required)
+      if (!node.entries.some(entry => entry.name === requiredName))
         this.#problems.add(
           'warning',
-          `${name === '' ? 'The object' : name} is missing the required field ${missing}.`,
+          `${name === '' ? 'The object' : name} is missing the required field ${requiredName}.`,
           headRange(node, errorNode),
         )
   }
 
   #reportUnknownField(entry: MapEntry, schema: FieldSchema, alias: TreeNode | null): void {
-    const suggestion = schema.names.find(field => isLikelyTypo(field, entry.name ?? ''))
+    const suggestion = schema.propertyNames.find(field => isLikelyTypo(field, entry.name ?? ''))
     const hint = suggestion === undefined ? '' : ` Did you mean ${suggestion}?`
     const { from, to } = alias ?? entry.key
     const isPlain = entry.key.type === 'scalar' && entry.key.style === 'plain' && alias === null
@@ -178,8 +179,8 @@ function headRange(node: TreeNode, errorNode: TreeNode): { readonly from: number
 
 function formatChoices(choices: readonly string[]): string {
   const visible = choices.slice(0, 8).map(choice => (choice === '' ? '""' : choice))
-  const rest = choices.length - visible.length
-  if (rest > 0) return `${visible.join(', ')} or one of ${rest} other values`
+  const omittedCount = choices.length - visible.length
+  if (omittedCount > 0) return `${visible.join(', ')} or one of ${omittedCount} other values`
   return visible.length < 2 ? visible.join('') : `${visible.slice(0, -1).join(', ')} or ${visible.at(-1)}`
 }
 

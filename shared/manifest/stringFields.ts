@@ -12,7 +12,7 @@ export interface StringField {
 }
 
 /** Finds the strings under the given keys, skipping aliases. Defaults to the first non-empty document. */
-export function stringFields(
+export function findStringFields(
   text: string,
   keys: ReadonlySet<string>,
   document?: number,

@@ -28,7 +28,7 @@ export class ValueReader {
   /** Reports an error and returns undefined if aliases expand too far. @throws LimitError */
   read(root: TreeNode, problems: ProblemList): unknown {
     try {
-      return this.#value(root, 0, false)
+      return this.#readNode(root, 0, false)
     } catch (error) {
       if (!(error instanceof ExpansionError)) throw error
       problems.add('error', error.message, { from: root.from, to: root.from })
@@ -36,26 +36,26 @@ export class ValueReader {
     }
   }
 
-  #value(node: TreeNode | null, depth: number, isAliased: boolean): unknown {
+  #readNode(node: TreeNode | null, depth: number, isAliased: boolean): unknown {
     this.#countNode(depth, isAliased, node?.type === 'scalar' ? node.text : '')
     if (node === null) return null
     switch (node.type) {
       case 'scalar':
         return node.value
       case 'list':
-        return node.items.map(({ value }) => this.#value(value, depth + 1, isAliased))
+        return node.items.map(({ value }) => this.#readNode(value, depth + 1, isAliased))
       case 'map':
-        return this.#assign({}, node, depth + 1, isAliased)
+        return this.#assignFields({}, node, depth + 1, isAliased)
       case 'alias':
-        return this.#value(node.target, depth, true)
+        return this.#readNode(node.target, depth, true)
     }
   }
 
   #countNode(depth: number, isAliased: boolean, text: string): void {
-    const lines = countLineFeeds(text)
-    const indentation = 2 * Math.max(0, depth - depthThreshold) * (lines + 1)
+    const lineCount = countLineFeeds(text)
+    const indentation = 2 * Math.max(0, depth - depthThreshold) * (lineCount + 1)
     this.#budget.addNode(text.length + indentation)
-    this.#budget.addLines(lines)
+    this.#budget.addLines(lineCount)
     this.#nodeCount++
     if (!isAliased) return
     if (depth > manifestLimits.depth) throw new ExpansionError(tooDeepMessage)
@@ -66,13 +66,13 @@ export class ValueReader {
   }
 
   /** Later entries win, as in kubectl: a merge key also overrides the keys before it. */
-  #assign(fields: Record<string, unknown>, node: MapNode, depth: number, isAliased: boolean): unknown {
+  #assignFields(fields: Record<string, unknown>, node: MapNode, depth: number, isAliased: boolean): unknown {
     for (const entry of node.entries) {
       const { name, isMerge } = entry
       if (name === null) continue
       this.#countNode(depth, isAliased, name)
       if (isMerge) this.#merge(fields, mergeSources(entry), depth + 1, isAliased)
-      else setField(fields, name, this.#value(entry.value, depth, isAliased))
+      else setField(fields, name, this.#readNode(entry.value, depth, isAliased))
     }
     return fields
   }
@@ -86,7 +86,7 @@ export class ValueReader {
     for (const source of sources.toReversed()) {
       const target = source?.type === 'alias' ? source.target : source
       this.#countNode(depth, isAliased, '')
-      if (target?.type === 'map') this.#assign(fields, target, depth, isAliased || target !== source)
+      if (target?.type === 'map') this.#assignFields(fields, target, depth, isAliased || target !== source)
     }
   }
 }

@@ -37,7 +37,7 @@ export function findBlockingPolicy(
   const portNumber = at(namedPort, 'port') ?? port ?? 0
   const backends = getServiceTargets(model, service, portRange('TCP', portNumber, portNumber) ?? [])
   if (typeof backends === 'string' || model.policies.some(({ problems }) => problems.length > 0)) return null
-  const peers = proxies.length > 0 ? proxies : [{ ref: null, endpoints: model.external() }]
+  const peers = proxies.length > 0 ? proxies : [{ ref: null, endpoints: model.getExternalEndpoints() }]
   const sources = peers.flatMap(peer => peer.endpoints.map(endpoint => ({ peer, endpoint, ports: [] })))
   for (const backend of backends) {
     const policies = model.policiesFor('ingress', backend.endpoint)
@@ -48,11 +48,11 @@ export function findBlockingPolicy(
   }
   const [[source], [target]] = [sources, backends]
   if (source === undefined || target === undefined) return null
-  const { allowed, uncertain } = model.outcome('ingress', target.endpoint, source.endpoint)
+  const { allowed, uncertain } = model.evaluateDirection('ingress', target.endpoint, source.endpoint)
   const direction = overlaps(unionAll([allowed, uncertain]), target.ports) ? 'egress' : 'ingress'
   const [subject, other] = direction === 'egress' ? [source, target] : [target, source]
   const [policy] = model
-    .steps(direction, subject.endpoint, other.endpoint)
+    .getSteps(direction, subject.endpoint, other.endpoint)
     .flatMap(step => (step.action === 'deny' && overlaps(step.ports, target.ports) ? step.policies : []))
     .sort((a, b) => (b.rules[direction]?.length ?? 0) - (a.rules[direction]?.length ?? 0))
   return policy ? { direction, policy: policy.ref, ports: formatPorts(toPorts(target.ports)) } : null

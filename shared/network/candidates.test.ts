@@ -6,7 +6,7 @@ import { NetworkModel } from './model.ts'
 import { toWorkloadInfo } from './workloads.ts'
 
 const range = (length: number): readonly number[] => Array.from({ length }, (_, index) => index)
-const app = (index: number) => ({ matchLabels: { app: `app${index}` } })
+const appSelector = (index: number) => ({ matchLabels: { app: `app${index}` } })
 
 function pod(index: number, spec: object = {}, podIP = `10.0.0.${index}`): KubeObject {
   const metadata = { name: `app${index}`, namespace: `ns${index % 4}`, labels: { app: `app${index}` } }
@@ -28,14 +28,17 @@ function clusterPolicy(index: number, spec: object): KubeObject {
   }
 }
 
-const neighbor = (index: number) => [{ namespaceSelector: {}, podSelector: app(index + 1) }]
+const neighbor = (index: number) => [{ namespaceSelector: {}, podSelector: appSelector(index + 1) }]
 
 it.each([
-  ['ingress', range(100).map(n => policy(n, { podSelector: app(n), ingress: [{ from: neighbor(n) }] }))],
+  [
+    'ingress',
+    range(100).map(n => policy(n, { podSelector: appSelector(n), ingress: [{ from: neighbor(n) }] })),
+  ],
   [
     'egress',
     range(100).map(n =>
-      policy(n, { podSelector: app(n), policyTypes: ['Egress'], egress: [{ to: neighbor(n) }] }),
+      policy(n, { podSelector: appSelector(n), policyTypes: ['Egress'], egress: [{ to: neighbor(n) }] }),
     ),
   ],
   [
@@ -54,35 +57,44 @@ function randomModel(seed: number): NetworkModel {
     return state % limit
   }
   const pick = <Item>(...items: Item[]): Item | undefined => items[randomInt(items.length)]
-  const inNamespace = () => ({ matchLabels: { 'kubernetes.io/metadata.name': `ns${randomInt(4)}` } })
+  const randomNamespaceSelector = () => ({
+    matchLabels: { 'kubernetes.io/metadata.name': `ns${randomInt(4)}` },
+  })
   const expression = (operator: string) => ({
     matchExpressions: [{ key: 'app', operator, values: [`app${randomInt(12)}`, `app${randomInt(12)}`] }],
   })
-  const pods = () => pick<object>({}, app(randomInt(12)), expression('In'), expression('NotIn'))
-  const rule = (end: string) => ({
-    [end]: pick<unknown>(
+  const randomPodSelector = () =>
+    pick<object>({}, appSelector(randomInt(12)), expression('In'), expression('NotIn'))
+  const randomRule = (peersKey: string) => ({
+    [peersKey]: pick<unknown>(
       undefined,
-      [{ podSelector: pods() }],
-      [{ namespaceSelector: pick({}, inNamespace()), podSelector: pods() }],
+      [{ podSelector: randomPodSelector() }],
+      [{ namespaceSelector: pick({}, randomNamespaceSelector()), podSelector: randomPodSelector() }],
       [{ ipBlock: { cidr: pick('10.0.0.0/30', '198.18.0.0/24', 'malformed') } }],
     ),
     ports: pick<unknown>(undefined, [{ port: 'http' }], [{ port: 8000 }]),
   })
-  const clusterRule = (end: string) => ({
+  const randomClusterRule = (peersKey: string) => ({
     action: pick('Accept', 'Deny', 'Deny', 'Pass'),
-    [end]: [
-      pick<object>({ namespaces: {} }, { namespaces: inNamespace() }, { pods: { podSelector: pods() } }),
+    [peersKey]: [
+      pick<object>(
+        { namespaces: {} },
+        { namespaces: randomNamespaceSelector() },
+        { pods: { podSelector: randomPodSelector() } },
+      ),
     ],
     protocols: pick<unknown>(undefined, undefined, [{ destinationNamedPort: 'http' }]),
   })
-  const rules = (make: (end: string) => object) => ({
-    ingress: range(randomInt(3)).map(() => make('from')),
-    egress: range(randomInt(3)).map(() => make('to')),
+  const randomRules = (createRule: (peersKey: string) => object) => ({
+    ingress: range(randomInt(3)).map(() => createRule('from')),
+    egress: range(randomInt(3)).map(() => createRule('to')),
   })
   const objects = [
-    ...range(randomInt(8)).map(n => policy(n, { podSelector: pods(), ...rules(rule) })),
+    ...range(randomInt(8)).map(n =>
+      policy(n, { podSelector: randomPodSelector(), ...randomRules(randomRule) }),
+    ),
     ...range(randomInt(4)).map(n =>
-      clusterPolicy(n, { tier: pick('Admin', 'Baseline'), ...rules(clusterRule) }),
+      clusterPolicy(n, { tier: pick('Admin', 'Baseline'), ...randomRules(randomClusterRule) }),
     ),
   ]
   const workloads = range(12).map(n =>
@@ -92,7 +104,7 @@ function randomModel(seed: number): NetworkModel {
 }
 
 it('counts the same pairs as evaluating every pair, for random policies', () => {
-  let skipped = 0
+  let skippedPairCount = 0
   for (const seed of range(150)) {
     const model = randomModel(seed + 1)
     const { namespaces, cells } = buildNamespaceMatrix(model)
@@ -105,14 +117,14 @@ it('counts the same pairs as evaluating every pair, for random policies', () => 
         for (const source of sources)
           for (const target of targets)
             if (source.ref !== null || target.ref !== null) {
-              const reach = reachOf(model.connection(source, target))
+              const reach = reachOf(model.evaluatePeers(source, target))
               counts[reach === 'none' && sharesNode(source, target) ? 'some' : reach]++
             }
         return counts
       }),
     )
     expect(cells, `seed ${seed + 1}`).toEqual(expected)
-    skipped += 12 * 12 - model.workloads.flatMap(createTargetFinder(model, model.workloads)).length
+    skippedPairCount += 12 * 12 - model.workloads.flatMap(createTargetFinder(model, model.workloads)).length
   }
-  expect(skipped).toBeGreaterThan(1000)
+  expect(skippedPairCount).toBeGreaterThan(1000)
 })

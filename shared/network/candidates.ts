@@ -13,24 +13,24 @@ export function createTargetFinder(
   model: NetworkModel,
   to: readonly Peer[],
 ): (source: Peer) => readonly number[] {
-  const allIndexes = to.map((_, position) => position)
-  const positions = new Map(to.flatMap((peer, position) => peer.endpoints.map(item => [item, position])))
-  const external = allIndexes.filter(position => to[position]?.ref === null)
-  const unrestricted: number[] = []
+  const allIndexes = to.map((_, index) => index)
+  const indexByEndpoint = new Map(to.flatMap((peer, index) => peer.endpoints.map(item => [item, index])))
+  const externalIndexes = allIndexes.filter(index => to[index]?.ref === null)
+  const unrestrictedIndexes: number[] = []
   const bySource = new Map<Endpoint, number[]>()
-  for (const [position, { endpoints }] of to.entries()) {
+  for (const [index, { endpoints }] of to.entries()) {
     const sources = endpoints.map(endpoint => model.possiblePeers('ingress', endpoint))
-    if (sources.includes(null)) unrestricted.push(position)
+    if (sources.includes(null)) unrestrictedIndexes.push(index)
     else
       for (const item of sources)
-        for (const source of item ?? []) getOrCreate(bySource, source, () => []).push(position)
+        for (const source of item ?? []) getOrCreate(bySource, source, () => []).push(index)
   }
   const findCandidates = (source: Endpoint): readonly number[] => {
     const egressTargets = model.possiblePeers('egress', source)
     const ingressTargets = bySource.get(source) ?? []
-    return egressTargets !== null && egressTargets.length < ingressTargets.length + unrestricted.length
-      ? external.concat(egressTargets.flatMap(target => positions.get(target) ?? []))
-      : unrestricted.concat(ingressTargets)
+    return egressTargets !== null && egressTargets.length < ingressTargets.length + unrestrictedIndexes.length
+      ? externalIndexes.concat(egressTargets.flatMap(target => indexByEndpoint.get(target) ?? []))
+      : unrestrictedIndexes.concat(ingressTargets)
   }
   return ({ ref, endpoints }) => {
     if (ref === null) return allIndexes
@@ -41,6 +41,6 @@ export function createTargetFinder(
   }
 }
 
-export function sortedUnique(positions: readonly number[]): readonly number[] {
-  return [...new Set(positions)].sort((a, b) => a - b)
+export function sortedUnique(indexes: readonly number[]): readonly number[] {
+  return [...new Set(indexes)].sort((a, b) => a - b)
 }

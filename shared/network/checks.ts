@@ -45,17 +45,19 @@ export function findNetworkProblems(
   }
   const dns = getDnsTargets(model)
   // A resolver outside the cluster, such as a cache on the node, also counts.
-  const resolvers = [...dns, ...model.external().map(endpoint => ({ endpoint, ports: dnsPort }))]
+  const resolvers = [...dns, ...model.getExternalEndpoints().map(endpoint => ({ endpoint, ports: dnsPort }))]
   for (const workload of model.workloads)
     for (const endpoint of workload.endpoints) {
       if (model.policiesFor('egress', endpoint).length === 0) continue
       const isReachable = resolvers.some(target => {
-        const { allowed, uncertain } = model.outcome('egress', endpoint, target.endpoint)
+        const { allowed, uncertain } = model.evaluateDirection('egress', endpoint, target.endpoint)
         return overlaps(allowed, target.ports) || overlaps(uncertain, target.ports)
       })
       if (isReachable) continue
       if (dns.length === 0 && couldAllowDns(model, endpoint)) continue
-      const steps = resolvers.slice(0, 1).flatMap(target => model.steps('egress', endpoint, target.endpoint))
+      const steps = resolvers
+        .slice(0, 1)
+        .flatMap(target => model.getSteps('egress', endpoint, target.endpoint))
       for (const { ref } of steps.find(({ action, ports }) => action === 'deny' && overlaps(ports, dnsPort))
         ?.policies ?? [])
         add(

@@ -2,7 +2,7 @@
 import { toCidrs } from './addresses.ts'
 import { createTargetFinder, sortedUnique } from './candidates.ts'
 import type { Outcome } from './decide.ts'
-import { onSameNode } from './matching.ts'
+import { getNodeOverlap } from './matching.ts'
 import { getOrCreate, type NetworkModel, type Peer, type Workload } from './model.ts'
 import { allPorts, type Ports, toPorts } from './ports.ts'
 import { covers, intersect, type Ranges, subtract, union } from './ranges.ts'
@@ -26,7 +26,7 @@ export interface ConnectionFilter {
 }
 
 export function getExternalPeers(model: NetworkModel, addresses?: Ranges): readonly Peer[] {
-  return model.external(addresses).map(endpoint => ({ ref: null, endpoints: [endpoint] }))
+  return model.getExternalEndpoints(addresses).map(endpoint => ({ ref: null, endpoints: [endpoint] }))
 }
 
 /** Returns the peer in query syntax. An address range is identified by its first CIDR block. */
@@ -47,7 +47,7 @@ export function* listConnections(model: NetworkModel, filter: ConnectionFilter =
       )
     })
   for (const { source, target, result } of evaluatePairs(from, to, createTargetFinder(model, to), (a, b) =>
-    getPorts(model.connection(a, b)),
+    getPorts(model.evaluatePeers(a, b)),
   ))
     yield { from: source, to: target, ...result }
 }
@@ -109,7 +109,7 @@ export function reachOf({ allowed, uncertain }: Outcome): Reach {
 
 /** Whether some Pods of `from` are on the host network of a node that runs Pods of `to`. */
 export function sharesNode(from: Peer, to: Peer): boolean {
-  return from.endpoints.some(source => to.endpoints.some(target => onSameNode(source, target) !== 'none'))
+  return from.endpoints.some(source => to.endpoints.some(target => getNodeOverlap(source, target) !== 'none'))
 }
 
 export interface NamespaceMatrix {
@@ -133,8 +133,8 @@ export function buildNamespaceMatrix(model: NetworkModel, isComplete = true): Na
     const isExternal = sources[0]?.ref === null
     // Every pair starts as denied. Policies do not apply between external addresses.
     const cells = peers.map(group => {
-      const none = isExternal && group[0]?.ref === null ? 0 : sources.length * group.length
-      return { all: 0, some: 0, none, unknown: 0 }
+      const pairCount = isExternal && group[0]?.ref === null ? 0 : sources.length * group.length
+      return { all: 0, some: 0, none: pairCount, unknown: 0 }
     })
     if (!isComplete) return cells.map(cell => ({ ...cell, none: 0, unknown: cell.none }))
     for (const source of sources)
@@ -142,7 +142,7 @@ export function buildNamespaceMatrix(model: NetworkModel, isComplete = true): Na
         const target = targets[position]
         const counts = target && cells[target.column]
         if (target === undefined || counts === undefined || (isExternal && target.peer.ref === null)) continue
-        const outcome = model.connection(source, target.peer)
+        const outcome = model.evaluatePeers(source, target.peer)
         counts.none--
         const reach = reachCache.get(outcome) ?? getOrCreate(reachCache, outcome, () => reachOf(outcome))
         counts[reach === 'none' && sharesNode(source, target.peer) ? 'some' : reach]++
@@ -169,13 +169,13 @@ export function* diffConnections(before: NetworkModel, after: NetworkModel): Gen
   const oldPeers = new Map<Peer, Peer>(
     after.workloads.map((workload: Workload) => [workload, beforeById.get(refId(workload.ref)) ?? workload]),
   )
-  const external = before
-    .external(union(before.addressSpace, after.addressSpace))
+  const externalPeers = before
+    .getExternalEndpoints(union(before.addressSpace, after.addressSpace))
     .flatMap(({ addresses }) => getExternalPeers(after, addresses))
   const changes = new Map<Outcome, Map<Outcome, PortChange | false>>()
   const getChange = (source: Peer, target: Peer) => {
-    const old = before.connection(oldPeers.get(source) ?? source, oldPeers.get(target) ?? target)
-    const current = after.connection(source, target)
+    const old = before.evaluatePeers(oldPeers.get(source) ?? source, oldPeers.get(target) ?? target)
+    const current = after.evaluatePeers(source, target)
     return getOrCreate(
       getOrCreate(changes, old, () => new Map()),
       current,
@@ -187,14 +187,14 @@ export function* diffConnections(before: NetworkModel, after: NetworkModel): Gen
         },
     )
   }
-  const allPeers = [...after.workloads, ...external]
-  const oldCandidates = createTargetFinder(
+  const allPeers = [...after.workloads, ...externalPeers]
+  const findOldTargets = createTargetFinder(
     before,
     allPeers.map(peer => oldPeers.get(peer) ?? peer),
   )
-  const newCandidates = createTargetFinder(after, allPeers)
+  const findNewTargets = createTargetFinder(after, allPeers)
   const getCandidates = (source: Peer): readonly number[] => {
-    const candidateLists = [oldCandidates(oldPeers.get(source) ?? source), newCandidates(source)]
+    const candidateLists = [findOldTargets(oldPeers.get(source) ?? source), findNewTargets(source)]
     return (
       candidateLists.find(({ length }) => length === allPeers.length) ?? sortedUnique(candidateLists.flat())
     )

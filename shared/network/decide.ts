@@ -11,7 +11,7 @@ import type { PodNetworkInfo } from './workloads.ts'
  */
 export interface AppliedPolicy {
   readonly policy: NetworkPolicy
-  readonly selects: Match
+  readonly subjectMatch: Match
   readonly rules: readonly { readonly rule: NetworkRule; readonly match: Match }[]
 }
 
@@ -65,10 +65,10 @@ export function evaluatePolicies(
   if (uncertain.length === 0) return { allowed: getPortsForAction('allow', steps), uncertain }
   // Evaluate again with each uncertain match set to its most likely result. List order breaks priority ties.
   const resolvedPolicies = policies
-    .filter(({ selects }) => selects.matches)
+    .filter(({ subjectMatch }) => subjectMatch.matches)
     .map(({ policy, rules }, priority) => ({
       policy: { ...policy, priority },
-      selects: definiteMatch,
+      subjectMatch: definiteMatch,
       rules: rules.map(({ rule, match }) => ({ rule, match: match.matches ? definiteMatch : noMatch })),
     }))
   return { allowed: getPortsForAction('allow', getPossibleSteps(resolvedPolicies, destination)), uncertain }
@@ -79,7 +79,7 @@ export function evaluatePolicies(
  * rule.
  */
 function applyRules(
-  { policy, selects, rules }: AppliedPolicy,
+  { policy, subjectMatch, rules }: AppliedPolicy,
   remaining: Ranges,
   destination: PodNetworkInfo | null,
   steps: Step[],
@@ -93,23 +93,23 @@ function applyRules(
       ports,
       policies: [policy],
       rule,
-      uncertainty: selects.uncertainty || match.uncertainty,
+      uncertainty: subjectMatch.uncertainty || match.uncertainty,
     })
     if (match === definiteMatch) matched = union(matched, ports)
   }
-  return selects === definiteMatch ? matched : []
+  return subjectMatch === definiteMatch ? matched : []
 }
 
 export function resolveRulePorts(
   { ports, namedPorts }: NetworkRule,
   destination: PodNetworkInfo | null,
 ): Ranges {
-  const named = (destination?.ports ?? []).filter(port =>
+  const resolvedPorts = (destination?.ports ?? []).filter(port =>
     namedPorts.some(
       ({ name, protocol }) => name === port.name && (protocol === '' || protocol === port.protocol),
     ),
   )
-  return unionAll([ports, ...named.map(({ port }) => port)])
+  return unionAll([ports, ...resolvedPorts.map(({ port }) => port)])
 }
 
 /** The first matching rule decides. Returns the ports that may reach the next tier. */
@@ -155,13 +155,13 @@ function applyNamespaceTier(
   if (policies.length === 0) return remaining
   // If no policy definitely selects the Pod (for example, with hostNetwork), treat likely matches as
   // definite. Otherwise, the ports that they allow would also be reported as denied.
-  const isIsolated = policies.some(({ selects }) => selects === definiteMatch)
+  const isIsolated = policies.some(({ subjectMatch }) => subjectMatch === definiteMatch)
   const assumeSelected = (applied: AppliedPolicy): AppliedPolicy =>
-    isIsolated || !applied.selects.matches ? applied : { ...applied, selects: definiteMatch }
+    isIsolated || !applied.subjectMatch.matches ? applied : { ...applied, subjectMatch: definiteMatch }
   const allowed = unionAll(
     policies.map(applied => applyRules(assumeSelected(applied), remaining, destination, steps)),
   )
-  const uncertainty = isIsolated ? '' : (policies[0]?.selects.uncertainty ?? '')
+  const uncertainty = isIsolated ? '' : (policies[0]?.subjectMatch.uncertainty ?? '')
   steps.push({
     action: 'deny',
     ports: subtract(remaining, allowed),

@@ -23,13 +23,13 @@ export class EndpointIndex {
    * Returns the endpoints that the selector matches or might match. The original order is preserved unless a
    * selector requirement has several values.
    */
-  matching(selector: PeerSelector, tier: Tier): readonly Endpoint[] {
+  findMatches(selector: PeerSelector, tier: Tier): readonly Endpoint[] {
     const key = JSON.stringify([selector, tier])
-    const found =
+    const matches =
       this.#matchCache.get(key) ??
       this.#findCandidates(selector).filter(endpoint => matchPeer(selector, tier, endpoint) !== noMatch)
-    this.#matchCache.set(key, found)
-    return found
+    this.#matchCache.set(key, matches)
+    return matches
   }
 
   /** The endpoints that satisfy the most selective `in` requirement. */
@@ -39,13 +39,13 @@ export class EndpointIndex {
       requirements
         .filter(({ operator }) => operator === 'in')
         .map(({ key, values }) => [...new Set(values)].map(value => index.get(labelId(key, value)) ?? []))
-    const size = (lists: readonly (readonly Endpoint[])[]): number =>
+    const totalLength = (lists: readonly (readonly Endpoint[])[]): number =>
       lists.reduce((sum, { length }) => sum + length, 0)
     return [
       ...lookUp(this.#byPodLabel, selector.pods),
       ...lookUp(this.#byNamespaceLabel, selector.namespaces),
     ]
-      .reduce((best, lists) => (size(lists) < size(best) ? lists : best), [this.#all])
+      .reduce((best, lists) => (totalLength(lists) < totalLength(best) ? lists : best), [this.#all])
       .flat()
   }
 }

@@ -82,11 +82,12 @@ export function matchPeer(selector: PeerSelector, tier: Tier, endpoint: Endpoint
  * Returns whether the source is the node of all, some or none of the target Pods. A Pod always accepts
  * traffic from its own node.
  */
-export function onSameNode(source: Endpoint, { pod }: Endpoint): 'all' | 'some' | 'none' {
+export function getNodeOverlap(source: Endpoint, { pod }: Endpoint): 'all' | 'some' | 'none' {
   if (source.pod?.isHostNetwork === false || pod === null || pod.isHostNetwork) return 'none'
-  const from = source.pod?.nodes ?? source.addresses
-  if (source.pod !== null && (from.length === 0 || pod.nodes.length === 0)) return 'some'
-  if (!covers(pod.nodes, from)) return source.pod !== null && overlaps(pod.nodes, from) ? 'some' : 'none'
+  const sourceNodes = source.pod?.nodes ?? source.addresses
+  if (source.pod !== null && (sourceNodes.length === 0 || pod.nodes.length === 0)) return 'some'
+  if (!covers(pod.nodes, sourceNodes))
+    return source.pod !== null && overlaps(pod.nodes, sourceNodes) ? 'some' : 'none'
   const families = [allIpv4, allIpv6].map(family => intersect(pod.nodes, family))
   return families.every(ranges => (ranges.at(-1) ?? 0n) - (ranges[0] ?? 0n) <= 1n) ? 'all' : 'some'
 }

@@ -62,7 +62,7 @@ interface OutcomeTree {
 }
 
 interface EndpointPolicies {
-  readonly policies: readonly Pick<AppliedPolicy, 'policy' | 'selects'>[]
+  readonly policies: readonly Pick<AppliedPolicy, 'policy' | 'subjectMatch'>[]
   readonly rules: readonly {
     readonly rule: NetworkRule
     readonly tier: Tier
@@ -86,7 +86,7 @@ export class NetworkModel {
   readonly policies: readonly NetworkPolicy[]
   readonly workloads: readonly Workload[]
   /** All Pods and workloads, before they are grouped by top-level owner. */
-  readonly facts: readonly WorkloadInfo[]
+  readonly summaries: readonly WorkloadInfo[]
   readonly services: readonly KubeObject[]
   /** Objects that may affect the results but are not evaluated. */
   readonly unevaluated: readonly NetworkRef[]
@@ -106,10 +106,10 @@ export class NetworkModel {
   readonly #endpointIds = new Map<Endpoint, number>()
   readonly #matches = new Map<NetworkRule, Match[]>()
   readonly #outcomes = new Map<string, Outcome>([[`${allPorts} `, allowAll]])
-  readonly #combined = new Map<Outcome, Map<Outcome, Outcome>>()
+  readonly #combinedOutcomes = new Map<Outcome, Map<Outcome, Outcome>>()
 
   constructor({ objects, workloads }: NetworkInput) {
-    this.facts = workloads
+    this.summaries = workloads
     this.policies = objects
       .filter(isNetworkPolicy)
       .map(readNetworkPolicy)
@@ -159,7 +159,7 @@ export class NetworkModel {
     this.#index = new EndpointIndex(endpoints)
     this.#hostNetworkEndpoints = endpoints.filter(({ pod }) => pod?.isHostNetwork)
     for (const policy of this.policies)
-      for (const endpoint of this.#index.matching(policy.subject, policy.tier))
+      for (const endpoint of this.#index.findMatches(policy.subject, policy.tier))
         if (policy.ref.namespace === '' || policy.ref.namespace === endpoint.namespace)
           getOrCreate(this.#policiesByEndpoint, endpoint, () => []).push(policy)
   }
@@ -169,7 +169,7 @@ export class NetworkModel {
     selector: PeerSelector,
     tier: Tier,
   ): readonly { readonly peer: Workload; readonly endpoint: Endpoint }[] {
-    return this.#index.matching(selector, tier).flatMap(endpoint => {
+    return this.#index.findMatches(selector, tier).flatMap(endpoint => {
       const peer = this.#workloadByEndpoint.get(endpoint)
       return peer === undefined ? [] : { peer, endpoint }
     })
@@ -194,27 +194,27 @@ export class NetworkModel {
     direction: Direction,
     { policies, rules }: EndpointPolicies,
   ): readonly Endpoint[] | null {
-    const catchAll = rules.map(({ rule }) => rule).filter(({ peers }) => peers.some(matchesEveryPod))
-    if (catchAll.some(({ namedPorts }) => namedPorts.length > 0)) return null
+    const catchAllRules = rules.map(({ rule }) => rule).filter(({ peers }) => peers.some(matchesEveryPod))
+    if (catchAllRules.some(({ namedPorts }) => namedPorts.length > 0)) return null
     const applied = policies.map(entry => ({
       ...entry,
       rules: (entry.policy.rules[direction] ?? []).map(rule => ({
         rule,
-        match: catchAll.includes(rule) ? definiteMatch : noMatch,
+        match: catchAllRules.includes(rule) ? definiteMatch : noMatch,
       })),
     }))
     const { allowed, uncertain } = evaluatePolicies(applied, null)
     if (allowed.length + uncertain.length > 0) return null
     const matchedEndpoints = rules
-      .filter(({ rule }) => !catchAll.includes(rule))
-      .flatMap(({ rule, tier }) => rule.peers.map(peer => this.#index.matching(peer, tier)))
+      .filter(({ rule }) => !catchAllRules.includes(rule))
+      .flatMap(({ rule, tier }) => rule.peers.map(peer => this.#index.findMatches(peer, tier)))
     if (matchedEndpoints.some(({ length }) => length > this.#workloadByEndpoint.size / 2)) return null
     // Always include host-network Pods: their matches are uncertain, and they reach their node's Pods.
     return [...new Set([...matchedEndpoints.flat(), ...this.#hostNetworkEndpoints])]
   }
 
   /** Splits external addresses into ranges that each rule matches either fully or not at all. */
-  external(addresses: Ranges = this.addressSpace): readonly Endpoint[] {
+  getExternalEndpoints(addresses: Ranges = this.addressSpace): readonly Endpoint[] {
     return pairsOf(addresses).flatMap(([start, end]) => {
       const starts = [start, ...this.#addressBounds.filter(bound => bound > start && bound < end)]
       return starts.map((first, index) => ({
@@ -231,7 +231,7 @@ export class NetworkModel {
    * Returns the ports on which any endpoint of `from` can reach any endpoint of `to`. Outcomes are interned,
    * so they can be compared by identity.
    */
-  connection(from: Peer, to: Peer): Outcome {
+  evaluatePeers(from: Peer, to: Peer): Outcome {
     let result: Outcome | undefined
     for (const source of from.endpoints)
       for (const target of to.endpoints) {
@@ -250,17 +250,18 @@ export class NetworkModel {
 
   /** Both the source's egress and the target's ingress must allow a port. */
   evaluateEndpoints(source: Endpoint, target: Endpoint): Outcome {
-    const egress = this.outcome('egress', source, target)
-    const ingress = this.outcome('ingress', target, source)
+    const egress = this.evaluateDirection('egress', source, target)
+    const ingress = this.evaluateDirection('ingress', target, source)
     if (egress === allowAll || ingress === allowAll) return egress === allowAll ? ingress : egress
-    const byIngress = this.#combined.get(egress) ?? store(this.#combined, egress, new Map<Outcome, Outcome>())
+    const byIngress =
+      this.#combinedOutcomes.get(egress) ?? store(this.#combinedOutcomes, egress, new Map<Outcome, Outcome>())
     return (
       byIngress.get(ingress) ?? store(byIngress, ingress, this.#intern(intersectOutcomes(egress, ingress)))
     )
   }
 
   /** Returns the policy decisions for the ingress or egress traffic between `subject` and `other`. */
-  steps(direction: Direction, subject: Endpoint, other: Endpoint): readonly Step[] {
+  getSteps(direction: Direction, subject: Endpoint, other: Endpoint): readonly Step[] {
     return getPossibleSteps(
       this.#getAppliedPolicies(direction, subject, other),
       (direction === 'egress' ? other : subject).pod,
@@ -273,7 +274,7 @@ export class NetworkModel {
   }
 
   /** Returns the ports that the ingress or egress policies of `endpoint` allow for `other`. */
-  outcome(direction: Direction, endpoint: Endpoint, other: Endpoint): Outcome {
+  evaluateDirection(direction: Direction, endpoint: Endpoint, other: Endpoint): Outcome {
     const { policies, rules, hasNamedPorts, tree } = this.#getEndpointPolicies(direction, endpoint)
     if (policies.length === 0) return allowAll
     const index = this.#endpointIds.get(other) ?? store(this.#endpointIds, other, this.#endpointIds.size)
@@ -290,9 +291,9 @@ export class NetworkModel {
   }
 
   #getAppliedPolicies(direction: Direction, endpoint: Endpoint, other: Endpoint): readonly AppliedPolicy[] {
-    return this.#getEndpointPolicies(direction, endpoint).policies.map(({ policy, selects }) => ({
+    return this.#getEndpointPolicies(direction, endpoint).policies.map(({ policy, subjectMatch }) => ({
       policy,
-      selects,
+      subjectMatch,
       rules: (policy.rules[direction] ?? []).map(rule => ({
         rule,
         match: matchRule(rule, policy.tier, other),
@@ -305,7 +306,7 @@ export class NetworkModel {
     if (existing !== undefined) return existing
     const policies = (this.#policiesByEndpoint.get(endpoint) ?? [])
       .filter(({ rules }) => rules[direction] !== null)
-      .map(policy => ({ policy, selects: matchPeer(policy.subject, policy.tier, endpoint) }))
+      .map(policy => ({ policy, subjectMatch: matchPeer(policy.subject, policy.tier, endpoint) }))
     const rules = policies.flatMap(({ policy }) =>
       (policy.rules[direction] ?? []).map(rule => ({
         rule,
@@ -316,7 +317,7 @@ export class NetworkModel {
     // Endpoints that are selected by the same policies share one cache entry.
     const key = [
       direction,
-      ...policies.map(({ policy, selects }) => refId(policy.ref) + selects.uncertainty),
+      ...policies.map(({ policy, subjectMatch }) => refId(policy.ref) + subjectMatch.uncertainty),
     ].join('\n')
     const subject = getOrCreate(this.#sharedPolicyCache, key, () => ({
       policies,

@@ -5,7 +5,7 @@ import { buildNamespaceMatrix, diffConnections } from './connections.ts'
 import { NetworkModel } from './model.ts'
 import { formatPorts, portRange } from './ports.ts'
 import { intersect, subtract, union } from './ranges.ts'
-import { findTargets, checkReachability as traceConnection } from './reachability.ts'
+import { checkReachability, findTargets } from './reachability.ts'
 import { toWorkloadInfo } from './workloads.ts'
 
 const object = (apiVersion: string, kind: string, id: string, rest: object) => {
@@ -41,7 +41,7 @@ function createModel(objects: ReturnType<typeof object>[], workloads = pods) {
   return new NetworkModel({ objects, workloads: workloads.map(toWorkloadInfo) })
 }
 
-function checkReachability(
+function checkFromWeb(
   objects: ReturnType<typeof object>[],
   { to = 'b/Pod/db', port = 80, workloads = pods } = {},
 ) {
@@ -51,7 +51,7 @@ function checkReachability(
     findTargets(model, to, portRange('TCP', port, port) ?? []),
   ]
   if (typeof sources === 'string' || typeof targets === 'string') throw new Error(String(targets))
-  return traceConnection(model, sources, targets)
+  return checkReachability(model, sources, targets)
 }
 
 it('combines ranges like sets', () => {
@@ -142,19 +142,19 @@ describe('ClusterNetworkPolicy', () => {
       'denied',
     ],
   ])('%s', (_, objects, verdict) => {
-    expect(checkReachability(objects).verdict).toBe(verdict)
+    expect(checkFromWeb(objects).verdict).toBe(verdict)
   })
 })
 
 it('reports the egress and ingress rules that determine the verdict', () => {
   const allow = policy('b/allow', { ingress: [{ ports: [{ port: 443 }] }, { ports: [{ port: 80 }] }] })
-  expect(checkReachability([isolateDb, allow]).paths).toMatchObject([
+  expect(checkFromWeb([isolateDb, allow]).paths).toMatchObject([
     {
       egress: [{ action: 'allow', policies: [] }],
       ingress: [{ action: 'allow', policies: [{ name: 'allow' }], field: 'spec.ingress[1]' }],
     },
   ])
-  expect(checkReachability([isolateDb, allow], { port: 81 }).paths[0]?.ingress).toMatchObject([
+  expect(checkFromWeb([isolateDb, allow], { port: 81 }).paths[0]?.ingress).toMatchObject([
     { action: 'deny', policies: [{ name: 'allow' }, { name: 'deny' }], field: '' },
   ])
 })
@@ -164,10 +164,12 @@ it('translates the port of a Service, given by name or by address', () => {
     service('b/db', 'db', { port: 80, targetPort: 'http' }),
     policy('b/allow', { ingress: [{ ports: [{ port: 8080 }] }] }),
   ]
-  expect(
-    ['b/Service/db', '10.96.0.9', '10.0.0.2'].map(to => checkReachability(objects, { to }).verdict),
-  ).toEqual(['allowed', 'allowed', 'denied'])
-  expect(() => checkReachability(objects, { to: 'b/Service/db', port: 81 })).toThrow('does not expose')
+  expect(['b/Service/db', '10.96.0.9', '10.0.0.2'].map(to => checkFromWeb(objects, { to }).verdict)).toEqual([
+    'allowed',
+    'allowed',
+    'denied',
+  ])
+  expect(() => checkFromWeb(objects, { to: 'b/Service/db', port: 81 })).toThrow('does not expose')
 })
 
 it('reports a workload or block that is only partly reachable', () => {
@@ -177,11 +179,11 @@ it('reports a workload or block that is only partly reachable', () => {
     pod('b/db-1', { owner: 'db' }),
   ]
   const primary = policy('b/primary', { podSelector: { matchLabels: { role: 'primary' } } })
-  expect(checkReachability([primary], { to: 'b/StatefulSet/db', workloads }).verdict).toBe('partial')
+  expect(checkFromWeb([primary], { to: 'b/StatefulSet/db', workloads }).verdict).toBe('partial')
   const egress = policy('a/out', {
     egress: [{ to: [{ ipBlock: { cidr: '8.0.0.0/8', except: ['8.8.0.0/16'] } }] }],
   })
-  expect(['8.1.1.1', '8.8.8.8', '8.0.0.0/8'].map(to => checkReachability([egress], { to }).verdict)).toEqual([
+  expect(['8.1.1.1', '8.8.8.8', '8.0.0.0/8'].map(to => checkFromWeb([egress], { to }).verdict)).toEqual([
     'allowed',
     'denied',
     'partial',
@@ -201,7 +203,7 @@ it.each([
     [pod('a/web'), pod('b/db')],
   ],
 ])('returns an unknown verdict for %s', (_, objects, workloads) => {
-  expect(checkReachability(objects, { workloads }).verdict).toBe('unknown')
+  expect(checkFromWeb(objects, { workloads }).verdict).toBe('unknown')
 })
 
 it.each([
@@ -214,7 +216,7 @@ it.each([
   clusterPolicy('p', 'Admin', 1, fromAll('Drop')),
   clusterPolicy('p', 'Admin', 1, { ingress: [{ action: 'Deny', from: [{ future: {} }] }] }),
 ])('reports a malformed policy and returns an unknown verdict: %j', malformed => {
-  expect(checkReachability([malformed]).verdict).toBe('unknown')
+  expect(checkFromWeb([malformed]).verdict).toBe('unknown')
   expect(findNetworkProblems(createModel([malformed]), [])).toMatchObject([
     { check: 'malformed', message: expect.stringMatching(/^spec\./) },
   ])
@@ -234,32 +236,32 @@ it('counts connections by namespace and lists added and removed connections', ()
 })
 
 describe('checks', () => {
-  const checks = (
+  const getFailedChecks = (
     objects: ReturnType<typeof object>[],
     webhooks: Parameters<typeof findNetworkProblems>[1] = [],
   ) => findNetworkProblems(createModel(objects), webhooks).map(({ check }) => check)
 
   it('finds a policy that selects nothing', () => {
-    expect(checks([policy('a/p', { podSelector: { matchLabels: { app: 'db' } } })])).toEqual([
+    expect(getFailedChecks([policy('a/p', { podSelector: { matchLabels: { app: 'db' } } })])).toEqual([
       'selectsNothing',
     ])
-    expect(checks([isolateDb])).toEqual([])
+    expect(getFailedChecks([isolateDb])).toEqual([])
   })
 
   it('finds egress isolation that blocks DNS', () => {
     const dns = service('b/dns', 'db', { port: 53, protocol: 'UDP' })
     const egress = (peer: object) =>
       policy('a/p', { egress: [{ to: [peer], ports: [{ port: 53, protocol: 'UDP' }] }] })
-    expect(checks([policy('a/p', { policyTypes: ['Egress'] })])).toEqual(['blocksDns'])
-    expect(checks([dns, egress({ podSelector: {} })])).toEqual(['blocksDns'])
-    expect(checks([dns, egress({ namespaceSelector: {} })])).toEqual([])
+    expect(getFailedChecks([policy('a/p', { policyTypes: ['Egress'] })])).toEqual(['blocksDns'])
+    expect(getFailedChecks([dns, egress({ podSelector: {} })])).toEqual(['blocksDns'])
+    expect(getFailedChecks([dns, egress({ namespaceSelector: {} })])).toEqual([])
   })
 
   it('finds isolated webhook Pods with no rule for their port', () => {
     const backend = service('b/hook', 'db', { port: 443, targetPort: 8080 })
     const webhooks = [{ webhook: 'check.example.com', namespace: 'b', name: 'hook', port: 443 }]
     const allow = (port: number | string) => policy('b/p', { ingress: [{ ports: [{ port }] }] })
-    expect([443, 8080, 'http'].map(port => checks([backend, allow(port)], webhooks))).toEqual([
+    expect([443, 8080, 'http'].map(port => getFailedChecks([backend, allow(port)], webhooks))).toEqual([
       ['blocksWebhook', 'servicePort'],
       [],
       [],
@@ -277,7 +279,9 @@ describe('checks', () => {
       },
     ])
     expect(
-      [allow(80, 8080), allow(9000), isolateDb].flatMap(networkPolicy => checks([backend, networkPolicy])),
+      [allow(80, 8080), allow(9000), isolateDb].flatMap(networkPolicy =>
+        getFailedChecks([backend, networkPolicy]),
+      ),
     ).toEqual([])
   })
 })
@@ -301,7 +305,7 @@ it.each([
   [{ egress: [{ ports: [{ targetPort: 80 }] }] }, 'a port has no field "targetPort"'],
 ])('returns an unknown verdict for the malformed policy %j', (spec, message) => {
   const objects = [policy('a/malformed', spec)]
-  expect(checkReachability(objects).verdict).toBe('unknown')
+  expect(checkFromWeb(objects).verdict).toBe('unknown')
   expect(createModel(objects).policies[0]?.problems).toEqual([expect.stringContaining(message)])
 })
 
@@ -313,7 +317,7 @@ it('resolves the second address of a dual-stack Service', () => {
     clusterIPs: ['10.96.0.9', 'fd00::9'],
   }
   expect(
-    checkReachability([isolateDb, object('v1', 'Service', 'b/db', { spec })], { to: 'fd00::9' }).verdict,
+    checkFromWeb([isolateDb, object('v1', 'Service', 'b/db', { spec })], { to: 'fd00::9' }).verdict,
   ).toBe('denied')
 })
 

@@ -177,14 +177,14 @@ function readList(parent: unknown, key: string): readonly unknown[] {
   return Array.isArray(value) ? value : fail(`${key} must be a list`)
 }
 
-function findUnknownField(value: unknown, known: readonly string[]): string | undefined {
-  return Object.keys(fieldsOf(value)).find(key => !known.includes(key))
+function findUnknownField(value: unknown, knownFields: readonly string[]): string | undefined {
+  return Object.keys(fieldsOf(value)).find(key => !knownFields.includes(key))
 }
 
 /** Ignoring a misspelled field would usually make a rule match more than its author meant. */
-function checkFields(value: unknown, description: string, known: readonly string[]): void {
-  const unknown = findUnknownField(value, known)
-  if (unknown !== undefined) fail(`${description} has no field "${unknown}"`)
+function checkFields(value: unknown, description: string, knownFields: readonly string[]): void {
+  const unknownField = findUnknownField(value, knownFields)
+  if (unknownField !== undefined) fail(`${description} has no field "${unknownField}"`)
 }
 
 function readSelector(value: unknown): LabelSelector {

@@ -50,11 +50,11 @@ export function toPorts(ranges: Ranges): Ports {
 /** For example `TCP 80, 9000-9010; UDP 53`. */
 export function formatPorts(ports: Ports): string {
   if (ports === 'all') return 'All ports'
-  const range = ({ start, end }: PortRange): string =>
+  const formatRange = ({ start, end }: PortRange): string =>
     start === end ? `${start}` : end - start === portsPerProtocol - 2 ? '(all)' : `${start}-${end}`
   const parts = protocols.flatMap(protocol => {
-    const matching = ports.filter(port => port.protocol === protocol)
-    return matching.length === 0 ? [] : `${protocol} ${matching.map(range).join(', ')}`
+    const ranges = ports.filter(port => port.protocol === protocol)
+    return ranges.length === 0 ? [] : `${protocol} ${ranges.map(formatRange).join(', ')}`
   })
   return parts.join('; ') || 'None'
 }

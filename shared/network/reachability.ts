@@ -11,7 +11,7 @@ import {
 import { parseBlock, toCidrs } from './addresses.ts'
 import type { PeerRef } from './connections.ts'
 import type { Step } from './decide.ts'
-import { type Endpoint, onSameNode } from './matching.ts'
+import { type Endpoint, getNodeOverlap } from './matching.ts'
 import type { NetworkModel, Peer } from './model.ts'
 import type { Action, Direction } from './policies.ts'
 import { allPorts, type Ports, portRange, toPorts } from './ports.ts'
@@ -73,22 +73,25 @@ export function findTargets(
     peers.flatMap(peer => peer.endpoints.map(endpoint => ({ peer, endpoint, ports })))
   const addresses = parseBlock(text)
   const name = addresses === null ? resolveName(model, text) : ''
-  const isNamed = (ref: NetworkRef): boolean => refId(ref).toLowerCase() === name
+  const matchesName = (ref: NetworkRef): boolean => refId(ref).toLowerCase() === name
   const isSingleIp = addresses !== null && (addresses[1] ?? 0n) - (addresses[0] ?? 0n) === 1n
   const service = model.services.find(
-    candidate => isNamed(refOf(candidate)) || (isSingleIp && overlaps(addresses, getClusterIps(candidate))),
+    candidate =>
+      matchesName(refOf(candidate)) || (isSingleIp && overlaps(addresses, getClusterIps(candidate))),
   )
   if (service !== undefined)
     return getServiceTargets(model, service, ports, isHeadless(service) && !covers(ports, allPorts))
   const workloads = toTargets(model.workloads).filter(({ peer, endpoint }) =>
     addresses === null
-      ? peer.ref !== null && isNamed(peer.ref)
+      ? peer.ref !== null && matchesName(peer.ref)
       : isSingleIp && endpoint.pod?.isHostNetwork === false && covers(endpoint.addresses, addresses),
   )
   if (workloads.length > 0) return workloads
   if (addresses !== null)
-    return toTargets(model.external(addresses).map(endpoint => ({ ref: null, endpoints: [endpoint] })))
-  const owner = findTopOwner(model.facts, isNamed)
+    return toTargets(
+      model.getExternalEndpoints(addresses).map(endpoint => ({ ref: null, endpoints: [endpoint] })),
+    )
+  const owner = findTopOwner(model.summaries, matchesName)
   if (owner !== null) return `${text} is listed under its owner. Use ${refId(owner)}.`
   return `No single workload or Service matches ${text}. Use NAMESPACE/KIND/NAME, an address or a CIDR block.`
 }
@@ -134,8 +137,8 @@ export function getServiceTargets(
   const toSelector = (labels: readonly (readonly [string, string])[]): LabelSelector =>
     labels.map(([key, value]) => ({ key, operator: 'in', values: [value] }))
   const namespaces = toSelector([['kubernetes.io/metadata.name', namespace]])
-  const selected = model.select({ type: 'pods', namespaces, pods: toSelector(selector) }, 'namespace')
-  const targets = selected.flatMap(({ peer, endpoint }): Target | [] => {
+  const selectedPods = model.select({ type: 'pods', namespaces, pods: toSelector(selector) }, 'namespace')
+  const targets = selectedPods.flatMap(({ peer, endpoint }): Target | [] => {
     if (endpoint.pod?.isFinished) return []
     if (isPodPort) return { peer, endpoint, ports: queriedPorts }
     const ports = unionAll(
@@ -165,8 +168,8 @@ export function checkReachability(
     targets.map((target): NetworkPath => {
       const endpoints = [source.endpoint, target.endpoint] as const
       const { allowed, uncertain } =
-        onSameNode(...endpoints) === 'all'
-          ? model.outcome('egress', ...endpoints)
+        getNodeOverlap(...endpoints) === 'all'
+          ? model.evaluateDirection('egress', ...endpoints)
           : model.evaluateEndpoints(...endpoints)
       const allowedPorts = intersect(target.ports, subtract(allowed, uncertain))
       const isUncertain = overlaps(uncertain, target.ports)
@@ -181,8 +184,8 @@ export function checkReachability(
               ? 'unknown'
               : 'denied',
         ports: toPorts(allowedPorts),
-        egress: toDecisions(model.steps('egress', source.endpoint, target.endpoint), target.ports),
-        ingress: toDecisions(model.steps('ingress', target.endpoint, source.endpoint), target.ports),
+        egress: toDecisions(model.getSteps('egress', source.endpoint, target.endpoint), target.ports),
+        ingress: toDecisions(model.getSteps('ingress', target.endpoint, source.endpoint), target.ports),
       })
     }),
   )
@@ -193,15 +196,15 @@ export function checkReachability(
 
 function withExemption(model: NetworkModel, source: Target, target: Target, path: NetworkPath): NetworkPath {
   const isSelf = source.endpoint === target.endpoint && !target.isProxied
-  const onNode = onSameNode(source.endpoint, target.endpoint)
-  if (!isSelf && (onNode === 'none' || model.policiesFor('ingress', target.endpoint).length === 0))
+  const nodeOverlap = getNodeOverlap(source.endpoint, target.endpoint)
+  if (!isSelf && (nodeOverlap === 'none' || model.policiesFor('ingress', target.endpoint).length === 0))
     return path
   const exemption = isSelf
     ? 'A Pod can always reach itself.'
     : 'A Pod always accepts traffic from its own node.'
   if (isSelf && source.peer.ref?.kind === 'Pod')
     return { ...path, exemption, verdict: 'allowed', ports: toPorts(target.ports), egress: [], ingress: [] }
-  if (onNode === 'all') return { ...path, exemption, ingress: [] }
+  if (nodeOverlap === 'all') return { ...path, exemption, ingress: [] }
   return { ...path, exemption, verdict: path.verdict === 'denied' ? 'partial' : path.verdict }
 }
 

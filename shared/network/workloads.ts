@@ -139,11 +139,11 @@ export function groupWorkloads(
       add(getTopOwner(workload, byId), workload.pod)
   const idsWithPods = new Set(groups.keys())
   for (const workload of workloads) {
-    const isTop = workload.owner === null || !byId.has(refId(workload.owner))
-    const top = getTopOwner(workload, byId)
-    if (isTop && !idsWithPods.has(refId(top)))
+    const isTopLevel = workload.owner === null || !byId.has(refId(workload.owner))
+    const topOwner = getTopOwner(workload, byId)
+    if (isTopLevel && !idsWithPods.has(refId(topOwner)))
       for (const replicaLabelSet of workload.replicaLabels ?? [{}])
-        add(top, { ...workload.pod, labels: { ...workload.pod.labels, ...replicaLabelSet } })
+        add(topOwner, { ...workload.pod, labels: { ...workload.pod.labels, ...replicaLabelSet } })
   }
   return [...groups]
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -157,9 +157,9 @@ export function portsKey({ ports }: PodNetworkInfo): string {
 /** Returns the top-level owner of the first Pod or workload that matches, or null if none matches. */
 export function findTopOwner(
   workloads: readonly WorkloadInfo[],
-  isNamed: (ref: NetworkRef) => boolean,
+  predicate: (ref: NetworkRef) => boolean,
 ): NetworkRef | null {
-  const found = workloads.find(({ ref }) => isNamed(ref))
+  const found = workloads.find(({ ref }) => predicate(ref))
   return found === undefined
     ? null
     : getTopOwner(found, new Map(workloads.map(workload => [refId(workload.ref), workload])))

@@ -140,10 +140,10 @@ export function findFirst(path: JsonPath, root: unknown): unknown {
 }
 
 class Evaluation {
-  #remaining: number
+  #remainingResults: number
 
   constructor(limit: number) {
-    this.#remaining = limit
+    this.#remainingResults = limit
   }
 
   run(path: JsonPath, roots: readonly unknown[]): readonly unknown[] {
@@ -159,8 +159,8 @@ class Evaluation {
   }
 
   #countResults(values: readonly unknown[]): readonly unknown[] {
-    this.#remaining -= values.length + 1
-    if (this.#remaining < 0) throw new JsonPathError('the expression matches too many values')
+    this.#remainingResults -= values.length + 1
+    if (this.#remainingResults < 0) throw new JsonPathError('the expression matches too many values')
     return values
   }
 
@@ -182,11 +182,11 @@ class Evaluation {
       case 'descendants':
         return [value, ...Object.values(value).flatMap(child => this.#apply(step, child))]
       case 'filter':
-        return requireList(value).filter(item => this.#passes(step, item))
+        return requireList(value).filter(item => this.#matchesFilter(step, item))
     }
   }
 
-  #passes({ left, comparison }: Filter, item: unknown): boolean {
+  #matchesFilter({ left, comparison }: Filter, item: unknown): boolean {
     const read = (operand: Operand) =>
       'path' in operand ? this.run(operand.path, [item]) : [operand.literal]
     const leftValues = read(left)

@@ -46,16 +46,17 @@ export function defaultPrinter(): Printer {
  * apiextensions-apiserver's registry/customresource/tableconvertor.
  */
 export function createPrinter(columns: readonly PrinterColumn[]): Printer {
-  const all = [nameColumn, ...(columns.length === 0 ? [ageColumn] : columns)]
-  const paths = all.map(column => parseJsonPath(column.jsonPath))
+  const allColumns = [nameColumn, ...(columns.length === 0 ? [ageColumn] : columns)]
+  const paths = allColumns.map(column => parseJsonPath(column.jsonPath))
   return {
-    columns: all.map(({ name, type, description = '', priority = 0 }) => ({
+    columns: allColumns.map(({ name, type, description = '', priority = 0 }) => ({
       name,
       type,
       description,
       priority,
     })),
-    cells: object => all.map((column, index) => computeCell(column.type, paths[index] ?? null, object)),
+    cells: object =>
+      allColumns.map((column, index) => computeCell(column.type, paths[index] ?? null, object)),
   }
 }
 

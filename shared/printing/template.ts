@@ -8,17 +8,17 @@ export type Template = readonly Part[]
 /** Parses the argument of `-o jsonpath=`. @throws JsonPathError */
 export function parseTemplate(text: string): Template {
   const root: Part[] = []
-  const open = [root]
-  const tokens = new RegExp(String.raw`[^{]+|\{((?:${quotedPattern}|[^}"'])*)\}|\{`, 'g')
-  for (const [token, action] of text.matchAll(tokens)) {
+  const bodyStack = [root]
+  const tokenPattern = new RegExp(String.raw`[^{]+|\{((?:${quotedPattern}|[^}"'])*)\}|\{`, 'g')
+  for (const [token, action] of text.matchAll(tokenPattern)) {
     if (token === '{') throw new JsonPathError('a brace or quote is not closed')
     if (action?.trim() === 'end') {
-      if (open.pop() === root) throw new JsonPathError('{end} has no matching {range}')
+      if (bodyStack.pop() === root) throw new JsonPathError('{end} has no matching {range}')
       continue
     }
     const part = action === undefined ? token : parseAction(action.trim())
-    open.at(-1)?.push(part)
-    if (typeof part !== 'string' && part.body !== undefined) open.push(part.body)
+    bodyStack.at(-1)?.push(part)
+    if (typeof part !== 'string' && part.body !== undefined) bodyStack.push(part.body)
   }
   return root
 }

@@ -22,9 +22,9 @@ export function sumPodResources(
   options: SumOptions = {},
 ): ResourceList {
   const spec = objectOf(ownValue(pod, 'spec'))
-  const getResources = (container: JsonObject, status: string): ResourceList =>
+  const getResources = (container: JsonObject, statusField: string): ResourceList =>
     options.withStatus === true
-      ? effectiveResources(pod, container, field, status)
+      ? effectiveResources(pod, container, field, statusField)
       : resourcesOf(container, field)
   let sum: ResourceList = new Map()
   for (const container of objectsAt(spec, 'containers'))
@@ -88,10 +88,10 @@ function effectiveResources(
   const actual = resourcesOf(containerStatus, field)
   const allocated =
     field === 'requests' ? maxLists(actual, resourceListAt(containerStatus, 'allocatedResources')) : actual
-  return isInfeasible(status) ? allocated : maxLists(desired, allocated)
+  return isResizeInfeasible(status) ? allocated : maxLists(desired, allocated)
 }
 
-function isInfeasible(status: JsonObject): boolean {
+function isResizeInfeasible(status: JsonObject): boolean {
   const pending = objectsAt(status, 'conditions').find(entry => textAt(entry, 'type') === 'PodResizePending')
   return pending !== undefined && textAt(pending, 'reason') === 'Infeasible'
 }

@@ -60,7 +60,7 @@ function readSuffix(suffix: string): Suffix | null {
 const isInt64 = (value: bigint): boolean => BigInt.asIntN(64, value) === value
 const maxInt64 = 2n ** 63n - 1n
 /** Arbitrary-precision values are rounded up to nano units. */
-const nano = -9
+const nanoExponent = -9
 
 export function parseExactQuantity(text: string): Quantity | string {
   const match = text === '' ? null : quantityPattern.exec(text)
@@ -68,10 +68,10 @@ export function parseExactQuantity(text: string): Quantity | string {
   const [, sign = '', zeros = '', digits = '', fraction = '', suffixText = ''] = match
   const suffix = readSuffix(suffixText)
   if (suffix === null) return "unable to parse quantity's suffix"
-  const whole = digits === '' ? '0' : digits
+  const integer = digits === '' ? '0' : digits
   const isNegative = sign === '-'
   return (
-    parseInt64Quantity(text, whole, fraction, isNegative, suffix) ??
+    parseInt64Quantity(text, integer, fraction, isNegative, suffix) ??
     parseBigQuantity(zeros + digits, fraction, isNegative, suffix)
   )
 }
@@ -79,7 +79,7 @@ export function parseExactQuantity(text: string): Quantity | string {
 /** The int64 fast path. Returns null if the value might not fit. */
 function parseInt64Quantity(
   text: string,
-  whole: string,
+  integer: string,
   fraction: string,
   isNegative: boolean,
   { format, power }: Suffix,
@@ -87,33 +87,33 @@ function parseInt64Quantity(
   const isBinary = format === 'binarySI'
   if (isBinary && fraction !== '') return null
   const spareDigits = isBinary
-    ? 15 - whole.length - Math.trunc((power * 3) / 10) - 1
-    : 18 - whole.length - fraction.length
+    ? 15 - integer.length - Math.trunc((power * 3) / 10) - 1
+    : 18 - integer.length - fraction.length
   const exponent = isBinary ? 0 : power - fraction.length
-  if (spareDigits < 0 || exponent < nano) return null
-  const shifted = whole + fraction
-  const value = BigInt(shifted)
+  if (spareDigits < 0 || exponent < nanoExponent) return null
+  const digits = integer + fraction
+  const value = BigInt(digits)
   const scaled = isBinary ? value << BigInt(power) : value
   if (!isInt64(scaled)) return null
   const isCanonical = isBinary
     ? (value & 7n) !== 0n
-    : exponent % 3 === 0 && !shifted.endsWith('000') && !shifted.startsWith('0')
+    : exponent % 3 === 0 && !digits.endsWith('000') && !digits.startsWith('0')
   const unscaled = isNegative ? -scaled : scaled
   return { unscaled, exponent, isBig: false, format, ...(isCanonical || text === '0' ? { text } : {}) }
 }
 
 function parseBigQuantity(
-  whole: string,
+  integer: string,
   fraction: string,
   isNegative: boolean,
   { format, power }: Suffix,
 ): Quantity | string {
-  if (whole + fraction === '') return 'unable to parse numeric part of quantity'
+  if (integer + fraction === '') return 'unable to parse numeric part of quantity'
   const isBinary = format === 'binarySI'
-  const number = BigInt(whole + fraction)
+  const number = BigInt(integer + fraction)
   const unrounded = isBinary ? number << BigInt(power) : number
   const exact = { unscaled: unrounded, exponent: (isBinary ? 0 : power) - fraction.length }
-  const rounded = unrounded === 0n ? exact : roundUp(exact, nano)
+  const rounded = unrounded === 0n ? exact : roundUp(exact, nanoExponent)
   const isOverflow = isBinary && compareQuantities(rounded, { unscaled: maxInt64, exponent: 0 }) > 0
   const { unscaled, exponent } = isOverflow ? { unscaled: maxInt64, exponent: 0 } : rounded
   const isSmall =
@@ -135,21 +135,21 @@ interface Scaled {
 const maxDigits = 5000
 
 /** Rescales to the `target` exponent, rounding away from zero. */
-function roundUp({ unscaled, exponent }: Scaled, to: number): Scaled {
-  if (exponent >= to)
-    return exponent - to > maxDigits
+function roundUp({ unscaled, exponent }: Scaled, target: number): Scaled {
+  if (exponent >= target)
+    return exponent - target > maxDigits
       ? { unscaled, exponent }
-      : { unscaled: unscaled * 10n ** BigInt(exponent - to), exponent: to }
-  if (to - exponent > maxDigits) return { unscaled: unscaled === 0n ? 0n : 1n, exponent: to }
-  const divisor = 10n ** BigInt(to - exponent)
+      : { unscaled: unscaled * 10n ** BigInt(exponent - target), exponent: target }
+  if (target - exponent > maxDigits) return { unscaled: unscaled === 0n ? 0n : 1n, exponent: target }
+  const divisor = 10n ** BigInt(target - exponent)
   const remainder = unscaled % divisor
   const step = remainder === 0n ? 0n : unscaled < 0n ? -1n : 1n
-  return { unscaled: unscaled / divisor + step, exponent: to }
+  return { unscaled: unscaled / divisor + step, exponent: target }
 }
 
 /** Rounds away from zero to a multiple of 10^`target`. */
-export function roundQuantityUp({ unscaled, exponent, isBig, format }: Quantity, to: number): Quantity {
-  return { ...roundUp({ unscaled, exponent }, to), isBig, format }
+export function roundQuantityUp({ unscaled, exponent, isBig, format }: Quantity, target: number): Quantity {
+  return { ...roundUp({ unscaled, exponent }, target), isBig, format }
 }
 
 const signOf = (value: bigint): number => (value > 0n ? 1 : value < 0n ? -1 : 0)
@@ -164,8 +164,8 @@ export function compareQuantities(a: Scaled, b: Scaled): number {
   if (sign !== otherSign || sign === 0) return Math.sign(sign - otherSign)
   const [size, otherSize] = [magnitude(a), magnitude(b)]
   if (size !== otherSize) return size > otherSize ? sign : -sign
-  const lowest = Math.min(a.exponent, b.exponent)
-  const rescale = ({ unscaled, exponent }: Scaled): bigint => unscaled * 10n ** BigInt(exponent - lowest)
+  const minExponent = Math.min(a.exponent, b.exponent)
+  const rescale = ({ unscaled, exponent }: Scaled): bigint => unscaled * 10n ** BigInt(exponent - minExponent)
   return signOf(rescale(a) - rescale(b))
 }
 
@@ -191,21 +191,21 @@ export function addQuantities(a: Quantity, b: Quantity): Quantity | string {
     const sum = addInt64(a, b)
     if (sum !== null) return { ...sum, isBig: false, format }
   }
-  const lowest = Math.min(a.exponent, b.exponent)
-  if (Math.max(a.exponent, b.exponent) - lowest > maxDigits) return 'quantities are too far apart'
-  const unscaled = roundUp(a, lowest).unscaled + roundUp(b, lowest).unscaled
-  return { unscaled, exponent: lowest, isBig: true, format }
+  const minExponent = Math.min(a.exponent, b.exponent)
+  if (Math.max(a.exponent, b.exponent) - minExponent > maxDigits) return 'quantities are too far apart'
+  const unscaled = roundUp(a, minExponent).unscaled + roundUp(b, minExponent).unscaled
+  return { unscaled, exponent: minExponent, isBig: true, format }
 }
 
 /** Returns null on overflow. */
 function addInt64(a: Scaled, b: Scaled): Scaled | null {
   if (b.unscaled === 0n) return { unscaled: a.unscaled, exponent: a.exponent }
   if (a.unscaled === 0n) return { unscaled: b.unscaled, exponent: b.exponent }
-  const lowest = Math.min(a.exponent, b.exponent)
-  if (Math.max(a.exponent, b.exponent) - lowest > 19) return null
-  const parts = [a, b].map(part => roundUp(part, lowest).unscaled)
+  const minExponent = Math.min(a.exponent, b.exponent)
+  if (Math.max(a.exponent, b.exponent) - minExponent > 19) return null
+  const parts = [a, b].map(part => roundUp(part, minExponent).unscaled)
   const unscaled = parts.reduce((sum, part) => sum + part, 0n)
-  return [...parts, unscaled].every(isInt64) ? { unscaled, exponent: lowest } : null
+  return [...parts, unscaled].every(isInt64) ? { unscaled, exponent: minExponent } : null
 }
 
 export const negateQuantity = (quantity: Quantity): Quantity => ({
@@ -230,15 +230,15 @@ export function printQuantity(quantity: Quantity): string {
 }
 
 function printDecimal(quantity: Quantity): string {
-  let { number, times } = withoutFactors(quantity.unscaled, 10n)
-  let exponent = quantity.exponent + times
+  let { mantissa, count } = removeFactors(quantity.unscaled, 10n)
+  let exponent = quantity.exponent + count
   while (exponent % 3 !== 0) {
-    number *= 10n
+    mantissa *= 10n
     exponent -= 1
   }
-  if (quantity.format === 'decimalExponent') return exponent === 0 ? `${number}` : `${number}e${exponent}`
+  if (quantity.format === 'decimalExponent') return exponent === 0 ? `${mantissa}` : `${mantissa}e${exponent}`
   const suffix = [...decimalSuffixes].find(([, power]) => power === exponent)?.[0] ?? ''
-  return `${number}${suffix}`
+  return `${mantissa}${suffix}`
 }
 
 /** Returns null for fractions and values below 1024, which are printed in decimal. */
@@ -247,18 +247,18 @@ function printBinary(quantity: Quantity): string | null {
   const isSmall =
     compareQuantities(quantity, { unscaled: -1024n, exponent: 0 }) > 0 &&
     compareQuantities(quantity, limit) < 0
-  const whole = roundUp(quantity, 0)
-  if (isSmall || whole.exponent !== 0 || compareQuantities(whole, quantity) !== 0) return null
-  const { number, times } = withoutFactors(whole.unscaled, 1024n)
-  const suffix = [...binarySuffixes].find(([, power]) => power === times * 10)?.[0] ?? ''
-  return `${number}${suffix}`
+  const integer = roundUp(quantity, 0)
+  if (isSmall || integer.exponent !== 0 || compareQuantities(integer, quantity) !== 0) return null
+  const { mantissa, count } = removeFactors(integer.unscaled, 1024n)
+  const suffix = [...binarySuffixes].find(([, power]) => power === count * 10)?.[0] ?? ''
+  return `${mantissa}${suffix}`
 }
 
-function withoutFactors(value: bigint, factor: bigint): { number: bigint; times: number } {
-  let [number, times] = [value, 0]
-  while (number !== 0n && number % factor === 0n) {
-    number /= factor
-    times += 1
+function removeFactors(value: bigint, factor: bigint): { mantissa: bigint; count: number } {
+  let [mantissa, count] = [value, 0]
+  while (mantissa !== 0n && mantissa % factor === 0n) {
+    mantissa /= factor
+    count += 1
   }
-  return { number, times }
+  return { mantissa, count }
 }

@@ -70,7 +70,7 @@ class RuleSearch {
   readonly #gaps: AppErrorBody[] = []
   readonly #errors = new Set<string>()
   #unknownReason = ''
-  #allowed: RbacDecision | null = null
+  #allowDecision: RbacDecision | null = null
 
   constructor(source: ObjectSource, request: AuthorizationQuery) {
     this.#source = source
@@ -78,19 +78,19 @@ class RuleSearch {
   }
 
   tryBindings(lookup: ListLookup | (() => ListLookup), namespace: string): void {
-    if (this.#allowed !== null) return
+    if (this.#allowDecision !== null) return
     const bindings = this.#getItems(typeof lookup === 'function' ? lookup() : lookup)
     for (const binding of bindings) {
       const subject = findMatchingSubject(binding, this.#request.subject, namespace)
       if (subject !== null && this.#allows(binding, namespace)) {
-        this.#allowed = allowedBy(binding, subject, namespace, this.#gaps)
+        this.#allowDecision = createAllowDecision(binding, subject, namespace, this.#gaps)
         return
       }
     }
   }
 
   decision(): RbacDecision {
-    if (this.#allowed !== null) return this.#allowed
+    if (this.#allowDecision !== null) return this.#allowDecision
     const errors = [...this.#errors]
     const reason =
       errors.length === 0 ? '' : `RBAC: ${errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`}`
@@ -116,9 +116,9 @@ class RuleSearch {
   }
 
   #allows(binding: KubeObject, namespace: string): boolean {
-    const reference = fieldsOf(binding.roleRef)
-    const name = stringOf(reference.name)
-    const kind = stringOf(reference.kind)
+    const roleRef = fieldsOf(binding.roleRef)
+    const name = stringOf(roleRef.name)
+    const kind = stringOf(roleRef.kind)
     if (kind !== 'ClusterRole' && (kind !== 'Role' || namespace === '')) {
       this.#errors.add(
         kind === 'Role'
@@ -127,8 +127,12 @@ class RuleSearch {
       )
       return false
     }
-    const isCluster = kind === 'ClusterRole'
-    const lookup = listObjects(this.#source, isCluster ? clusterRoles : roles, isCluster ? '' : namespace)
+    const isClusterRole = kind === 'ClusterRole'
+    const lookup = listObjects(
+      this.#source,
+      isClusterRole ? clusterRoles : roles,
+      isClusterRole ? '' : namespace,
+    )
     const role = this.#getItems(lookup).find(candidate => identityOf(candidate).name === name)
     if (role === undefined && lookup.state === 'known' && lookup.error === undefined)
       this.#errors.add(`${kind.toLowerCase()}.rbac.authorization.k8s.io ${JSON.stringify(name)} not found`)
@@ -136,17 +140,17 @@ class RuleSearch {
   }
 }
 
-function allowedBy(
+function createAllowDecision(
   binding: KubeObject,
   subject: { readonly index: number; readonly text: string },
   namespace: string,
   gaps: readonly AppErrorBody[],
 ): RbacDecision {
   const { name } = identityOf(binding)
-  const reference = fieldsOf(binding.roleRef)
+  const roleRef = fieldsOf(binding.roleRef)
   const kind = namespace === '' ? 'ClusterRoleBinding' : 'RoleBinding'
   const displayName = namespace === '' ? name : `${name}/${namespace}`
-  const role = `${stringOf(reference.kind)} ${JSON.stringify(stringOf(reference.name))}`
+  const role = `${stringOf(roleRef.kind)} ${JSON.stringify(stringOf(roleRef.name))}`
   return {
     result: {
       decision: 'allow',

@@ -7,7 +7,7 @@ export interface BindingProblem {
   readonly isDefault: boolean
 }
 
-export interface KnownObjects {
+export interface ObjectLookups {
   /** Whether the list that would contain this role was fully loaded. */
   readonly isRoleListLoaded: (role: RbacRef) => boolean
   /** Returns null if the ServiceAccounts could not be read. */
@@ -16,7 +16,7 @@ export interface KnownObjects {
 
 export function findBindingProblems(
   model: AccessModel,
-  { isRoleListLoaded, serviceAccountExists }: KnownObjects,
+  { isRoleListLoaded, serviceAccountExists }: ObjectLookups,
 ): readonly BindingProblem[] {
   const problems: BindingProblem[] = model.malformed.map(({ ref, field }) => ({
     check: 'malformed',

@@ -32,16 +32,16 @@ function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value 
  * same array if nothing is removed, so that later calls hit the cache.
  */
 function createSubtractor(
-  covers: (owned: Rules) => (rule: BoundRule) => boolean,
-): (rules: Rules, owned: Rules) => Rules {
-  const getSubtractor = memoize((owned: Rules) => {
-    const isCovered = covers(owned)
+  covers: (granted: Rules) => (rule: BoundRule) => boolean,
+): (rules: Rules, granted: Rules) => Rules {
+  const getSubtractor = memoize((granted: Rules) => {
+    const isCovered = covers(granted)
     return memoize((rules: Rules) => {
-      const rest = rules.filter(rule => !isCovered(rule))
-      return rest.length === rules.length ? rules : rest
+      const uncovered = rules.filter(rule => !isCovered(rule))
+      return uncovered.length === rules.length ? rules : uncovered
     })
   })
-  return (rules, owned) => (rules.length === 0 ? rules : getSubtractor(owned)(rules))
+  return (rules, granted) => (rules.length === 0 ? rules : getSubtractor(granted)(rules))
 }
 
 function splitPermissions(rules: Rules): Rules {
@@ -58,26 +58,26 @@ export function createPermissionDiffer(
   model: AccessModel,
 ): (identity: Subject, bindings: readonly Binding[]) => readonly Binding[] {
   const serialize = memoize(({ rule }: BoundRule) => JSON.stringify(rule))
-  const withoutIdentical = createSubtractor(owned => {
-    const texts = new Set(owned.map(serialize))
+  const withoutIdentical = createSubtractor(granted => {
+    const texts = new Set(granted.map(serialize))
     return rule => texts.has(serialize(rule))
   })
   const withoutCovered = createSubtractor(
-    owned => part => owned.some(({ rule }) => ruleCovers(rule, part.rule)),
+    granted => part => granted.some(({ rule }) => ruleCovers(rule, part.rule)),
   )
   const splitRules = memoize(splitPermissions)
   const withoutUrls = memoize((parts: Rules) => parts.filter(({ rule }) => rule.nonResourceURLs.length === 0))
   return (identity, bindings) => {
     if (identity.groups.includes(masters.name)) return []
-    const getOwnedRules = memoize((namespace: string) => [
+    const getGrantedRules = memoize((namespace: string) => [
       ...new Set(model.bindingsOf(identity, namespace).map(({ rules }) => rules ?? noRules)),
     ])
     return bindings.flatMap(binding => {
       const { namespace } = binding.ref
-      const owned = getOwnedRules(namespace)
-      const parts = splitRules(owned.reduce(withoutIdentical, binding.rules ?? noRules))
+      const granted = getGrantedRules(namespace)
+      const parts = splitRules(granted.reduce(withoutIdentical, binding.rules ?? noRules))
       // Non-resource URLs can be granted only by a ClusterRoleBinding.
-      const rules = owned.reduce(withoutCovered, namespace === '' ? parts : withoutUrls(parts))
+      const rules = granted.reduce(withoutCovered, namespace === '' ? parts : withoutUrls(parts))
       return rules.length === 0 ? [] : { ...binding, rules }
     })
   }
@@ -98,11 +98,11 @@ export function diffPermissions(before: AccessModel, after: AccessModel): readon
         binding,
       ]),
     )
-  const [old, current] = [indexByContent(before), indexByContent(after)]
+  const [previous, current] = [indexByContent(before), indexByContent(after)]
   const changes = new Map<string, { subject: RbacSubject; gained: Binding[]; lost: Binding[] }>()
   for (const [side, source, other] of [
-    ['lost', old, current],
-    ['gained', current, old],
+    ['lost', previous, current],
+    ['gained', current, previous],
   ] as const)
     for (const [content, binding] of source)
       for (const subject of other.has(content) ? [] : binding.subjects) {

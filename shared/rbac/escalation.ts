@@ -56,12 +56,12 @@ export function findEscalationPaths(
   const paths: EscalationPath[] = [{ subject: masters, steps: [], isDefault: true }]
   const unvisited = new Set<RbacSubject>()
   for (const subject of getCandidateSubjects(model)) {
-    const admin = findGrant(
+    const adminGrant = findGrant(
       sortDefaultsLast(model.bindingsOf(identityOfSubject(subject), '')),
       wildcardRequest,
     )
-    if (admin === null) unvisited.add(subject)
-    else paths.push({ subject, steps: [], isDefault: admin.isDefault })
+    if (adminGrant === null) unvisited.add(subject)
+    else paths.push({ subject, steps: [], isDefault: adminGrant.isDefault })
   }
   const escalators = new Escalators(model, [...unvisited])
   const adminRoles = [...new Set(['cluster-admin', ...model.clusterRolesAllowing(wildcardRequest)])]
@@ -102,11 +102,11 @@ function getCandidateSubjects(model: AccessModel): readonly RbacSubject[] {
 }
 
 function indexByServiceAccount(
-  all: readonly ServiceAccountUsage[] | null,
+  usages: readonly ServiceAccountUsage[] | null,
 ): (subject: RbacSubject) => readonly ServiceAccountUsage[] {
-  const byAccount = Map.groupBy(all ?? [], use => `${use.namespace}/${use.serviceAccount}`)
+  const byAccount = Map.groupBy(usages ?? [], usage => `${usage.namespace}/${usage.serviceAccount}`)
   return ({ namespace, name }) =>
-    all === null
+    usages === null
       ? [{ namespace, name: '', serviceAccount: name }]
       : (byAccount.get(`${namespace}/${name}`) ?? [])
 }
@@ -118,7 +118,7 @@ function findStep(
   targetInfo: Omit<EscalationContext, 'bindings' | 'impersonationScopes'>,
 ): EscalationStep | null {
   const bindings = sortDefaultsLast(model.bindingsOf(identity, target.namespace))
-  const grantFor = (request: AccessRequest): Grant | null =>
+  const findRequestGrant = (request: AccessRequest): Grant | null =>
     findGrant(
       ['', target.namespace].includes(request.namespace)
         ? bindings
@@ -136,9 +136,9 @@ function findStep(
   for (const variant of hasUnknown ? [knownContext, context] : [knownContext])
     for (const { id, summary, getRequirements } of rules)
       for (const requests of getRequirements(target, variant)) {
-        if (!requests.every(request => grantFor(request) !== null)) continue
+        if (!requests.every(request => findRequestGrant(request) !== null)) continue
         const permissions = requests.flatMap(request => {
-          const grant = grantFor(request)
+          const grant = findRequestGrant(request)
           return grant === null ? [] : { request, grant }
         })
         const to = target === masters && id !== 'impersonate' ? null : target

@@ -62,9 +62,9 @@ const pluralOf = (resource: string): string => resource.split('.')[0] ?? ''
 const isMasters = ({ kind, name }: RbacSubject): boolean => kind === 'Group' && name === 'system:masters'
 
 const forServiceAccounts =
-  (needs: EscalationRule['getRequirements']): EscalationRule['getRequirements'] =>
+  (getRequirements: EscalationRule['getRequirements']): EscalationRule['getRequirements'] =>
   (target, context) =>
-    target.kind === 'ServiceAccount' ? needs(target, context) : []
+    target.kind === 'ServiceAccount' ? getRequirements(target, context) : []
 
 /**
  * For escalations that take over a whole scope: the cluster if the target is `system:masters`, or the
@@ -72,10 +72,10 @@ const forServiceAccounts =
  */
 const forTargetScope =
   (
-    needs: (namespace: string, context: EscalationContext) => Alternatives,
+    getRequirements: (namespace: string, context: EscalationContext) => Alternatives,
   ): EscalationRule['getRequirements'] =>
   (target, context) =>
-    isMasters(target) || target.kind === 'ServiceAccount' ? needs(target.namespace, context) : []
+    isMasters(target) || target.kind === 'ServiceAccount' ? getRequirements(target.namespace, context) : []
 
 /**
  * Returns the `resourceNames` of the subject's rules for a verb and resource, plus an empty name that
@@ -86,11 +86,16 @@ function getResourceNames(
   resource: string,
   { bindings }: EscalationContext,
 ): readonly string[] {
-  const has = (list: readonly string[], value: string): boolean => list.includes(value) || list.includes('*')
+  const matches = (list: readonly string[], value: string): boolean =>
+    list.includes(value) || list.includes('*')
   const names = new Set([''])
   for (const { rules } of bindings)
     for (const { rule } of rules ?? [])
-      if (rule.resourceNames.length > 0 && has(rule.verbs, verb) && has(rule.resources, pluralOf(resource)))
+      if (
+        rule.resourceNames.length > 0 &&
+        matches(rule.verbs, verb) &&
+        matches(rule.resources, pluralOf(resource))
+      )
         for (const name of rule.resourceNames) names.add(name)
   return [...names]
 }
@@ -113,14 +118,14 @@ function getWriteRequests(
  * names the same, so they need no check.
  */
 function getNamesToCheck(
-  uses: readonly ServiceAccountUsage[],
+  usages: readonly ServiceAccountUsage[],
   { bindings }: EscalationContext,
 ): readonly string[] {
-  if (uses.length < 2) return uses.map(({ name }) => name)
-  const named = new Set(
+  if (usages.length < 2) return usages.map(({ name }) => name)
+  const listedNames = new Set(
     bindings.flatMap(({ rules }) => (rules ?? []).flatMap(({ rule }) => rule.resourceNames)),
   )
-  return uses.filter(({ name }, index) => index === 0 || named.has(name)).map(({ name }) => name)
+  return usages.filter(({ name }, index) => index === 0 || listedNames.has(name)).map(({ name }) => name)
 }
 
 export const escalationRules: readonly EscalationRule[] = [
@@ -186,14 +191,15 @@ export const escalationRules: readonly EscalationRule[] = [
       const { kind, name, namespace } = target
       if (!context.isAdmin || isMasters(target)) return []
       const mode = kind === 'ServiceAccount' ? 'serviceaccount' : 'user-info'
-      const identity = (resource: string, subject: string): AccessRequest =>
+      const impersonate = (resource: string, subject: string): AccessRequest =>
         request(`impersonate:${mode}`, `${resource}.authentication.k8s.io`, namespace, subject)
       const action = request(`impersonate-on:${mode}:create`, rbac('clusterrolebindings'))
-      if (kind !== 'Group') return [[action, identity(kind === 'User' ? 'users' : 'serviceaccounts', name)]]
+      if (kind !== 'Group')
+        return [[action, impersonate(kind === 'User' ? 'users' : 'serviceaccounts', name)]]
       return getResourceNames(`impersonate:${mode}`, 'users', context).map(user => [
         action,
-        identity('groups', name),
-        identity('users', user),
+        impersonate('groups', name),
+        impersonate('users', user),
       ])
     },
   },

@@ -27,11 +27,13 @@ interface RuleMatch {
 }
 
 function isUsedBy({ uses }: EscalationRule, { verbs, resources }: RoleRule): boolean {
-  const matches = (granted: string, used: string): boolean =>
-    granted === '*' || granted === used || (granted.startsWith('*/') && used.endsWith(granted.slice(1)))
+  const matches = (granted: string, required: string): boolean =>
+    granted === '*' ||
+    granted === required ||
+    (granted.startsWith('*/') && required.endsWith(granted.slice(1)))
   return (
     verbs.some(verb => verb === '*' || uses.verbs.includes(verb)) &&
-    resources.some(granted => uses.resources.some(used => matches(granted, used)))
+    resources.some(granted => uses.resources.some(required => matches(granted, required)))
   )
 }
 
@@ -48,8 +50,10 @@ function groupMatchesBySubject(model: AccessModel): ReadonlyMap<string, readonly
     const roleMatches =
       byRole.get(rules) ??
       escalationRules.flatMap(rule => {
-        const used = (rules ?? []).filter(entry => isUsedBy(rule, entry.rule))
-        return used.length === 0 ? [] : { rule, names: used.flatMap(entry => entry.rule.resourceNames) }
+        const relevant = (rules ?? []).filter(entry => isUsedBy(rule, entry.rule))
+        return relevant.length === 0
+          ? []
+          : { rule, names: relevant.flatMap(entry => entry.rule.resourceNames) }
       })
     byRole.set(rules, roleMatches)
     for (const entry of roleMatches)

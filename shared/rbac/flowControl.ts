@@ -36,11 +36,11 @@ export function orderFlowSchemas(
 
 /** The first matching FlowSchema, and the index of its matching rule. */
 export function classifyRequest(
-  ordered: readonly FlowSchemaRow[],
+  orderedSchemas: readonly FlowSchemaRow[],
   user: Subject,
   request: AccessRequest,
 ): { readonly schema: FlowSchemaRow; readonly rule: number } | null {
-  for (const schema of ordered) {
+  for (const schema of orderedSchemas) {
     const rule = schema.isDangling
       ? -1
       : schema.rules.findIndex(
@@ -74,20 +74,20 @@ function matchesRequest(
   rule: unknown,
   { verb, group, resource, subresource, namespace, path }: AccessRequest,
 ): boolean {
-  const has = (entry: unknown, field: string, value: string): boolean =>
+  const allows = (entry: unknown, field: string, value: string): boolean =>
     listAt(entry, field).some(item => item === '*' || item === value)
   if (path !== '')
     return listAt(rule, 'nonResourceRules').some(
       entry =>
-        has(entry, 'verbs', verb) &&
-        (has(entry, 'nonResourceURLs', path) ||
+        allows(entry, 'verbs', verb) &&
+        (allows(entry, 'nonResourceURLs', path) ||
           listAt(entry, 'nonResourceURLs').some(url => path.startsWith(String(url).replace(/\/?\*?$/, '/')))),
     )
   return listAt(rule, 'resourceRules').some(
     entry =>
-      has(entry, 'verbs', verb) &&
-      has(entry, 'apiGroups', group) &&
-      has(entry, 'resources', subresource === '' ? resource : `${resource}/${subresource}`) &&
-      (namespace === '' ? at(entry, 'clusterScope') === true : has(entry, 'namespaces', namespace)),
+      allows(entry, 'verbs', verb) &&
+      allows(entry, 'apiGroups', group) &&
+      allows(entry, 'resources', subresource === '' ? resource : `${resource}/${subresource}`) &&
+      (namespace === '' ? at(entry, 'clusterScope') === true : allows(entry, 'namespaces', namespace)),
   )
 }

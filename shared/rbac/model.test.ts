@@ -8,11 +8,11 @@ import { createMinimalGrant, expandPermissions, findNearestGrants, getSubjectRul
 import { accessRequest, identityOfSubject, userSubject } from './subjects.ts'
 
 const apiVersion = 'rbac.authorization.k8s.io/v1'
-const role = (name: string, rest: object, labels = {}): KubeObject => ({
+const role = (name: string, fields: object, labels = {}): KubeObject => ({
   apiVersion,
   kind: 'ClusterRole',
   metadata: { name, labels },
-  ...rest,
+  ...fields,
 })
 const rules = (verbs: string[], resources: string[]) => ({ rules: [{ apiGroups: [''], resources, verbs }] })
 const binding = (name: string, namespace: string, subject: object): KubeObject => ({
@@ -24,13 +24,17 @@ const binding = (name: string, namespace: string, subject: object): KubeObject =
 })
 const ada = userSubject('ada')
 const identity = identityOfSubject(ada)
-const aggregated = (name: string, rest = {}, labels = {}) =>
-  role(name, { aggregationRule: { clusterRoleSelectors: [{ matchLabels: { to: name } }] }, ...rest }, labels)
+const aggregatedRole = (name: string, fields = {}, labels = {}) =>
+  role(
+    name,
+    { aggregationRule: { clusterRoleSelectors: [{ matchLabels: { to: name } }] }, ...fields },
+    labels,
+  )
 
 it('collects the rules of nested aggregated roles and reports their source', () => {
   const model = new AccessModel([
-    aggregated('edit', {}, { to: 'view' }),
-    aggregated('view', {}, { to: 'edit' }),
+    aggregatedRole('edit', {}, { to: 'view' }),
+    aggregatedRole('view', {}, { to: 'edit' }),
     role('pod-access', rules(['get'], ['pods']), { to: 'view' }),
     binding('edit', 'shop', ada),
   ])
@@ -56,32 +60,34 @@ it('includes the permissions of implicit groups', () => {
 })
 
 it('lists added and removed permissions, including aggregated ones', () => {
-  const common = [
-    aggregated('view', rules(['get', 'list'], ['pods'])),
+  const commonObjects = [
+    aggregatedRole('view', rules(['get', 'list'], ['pods'])),
     binding('view', 'shop', ada),
     role('all', rules(['get'], ['*'])),
     binding('all', '', { kind: 'Group', name: 'system:authenticated' }),
   ]
-  const withPart = (verbs: string[]) =>
-    new AccessModel([...common, role('pod-access', rules(verbs, ['pods']), { to: 'view' })], true)
-  const only = (verb: string) => [{ ref: { namespace: 'shop' }, rules: [{ rule: { verbs: [verb] } }] }]
-  expect(diffPermissions(withPart(['get', 'list']), withPart(['delete']))).toMatchObject([
-    { subject: ada, gained: only('delete'), lost: only('list') },
+  const modelWithVerbs = (verbs: string[]) =>
+    new AccessModel([...commonObjects, role('pod-access', rules(verbs, ['pods']), { to: 'view' })], true)
+  const singleVerbBindings = (verb: string) => [
+    { ref: { namespace: 'shop' }, rules: [{ rule: { verbs: [verb] } }] },
+  ]
+  expect(diffPermissions(modelWithVerbs(['get', 'list']), modelWithVerbs(['delete']))).toMatchObject([
+    { subject: ada, gained: singleVerbBindings('delete'), lost: singleVerbBindings('list') },
   ])
-  expect(diffPermissions(withPart(['list']), withPart(['list']))).toEqual([])
+  expect(diffPermissions(modelWithVerbs(['list']), modelWithVerbs(['list']))).toEqual([])
 })
 
 it('finds the nearest grants of a forbidden request, and a minimal grant that allows only that request', () => {
   const objects = [role('r', rules(['get'], ['pods'])), binding('r', 'shop', ada)]
-  const differs = (...request: Parameters<typeof accessRequest>) =>
+  const getDifferences = (...request: Parameters<typeof accessRequest>) =>
     findNearestGrants(new AccessModel(objects), identity, accessRequest(...request)).map(
       grant => grant.differs,
     )
   expect([
-    differs('delete', 'pods', 'shop'),
-    differs('get', 'pods', 'ci'),
-    differs('get', 'pods/log', 'shop'),
-    differs('get', 'secrets', 'shop'),
+    getDifferences('delete', 'pods', 'shop'),
+    getDifferences('get', 'pods', 'ci'),
+    getDifferences('get', 'pods/log', 'shop'),
+    getDifferences('get', 'secrets', 'shop'),
   ]).toEqual([['verb'], ['namespace'], ['subresource'], []])
   const request = accessRequest('get', 'secrets', 'shop', 'key')
   const model = new AccessModel(createMinimalGrant(ada, request))
@@ -98,13 +104,13 @@ it('flags malformed rules, anonymous grants, and roles and accounts known to be 
     binding('open', '', { kind: 'User', name: 'system:anonymous' }),
     binding('missing-role', 'shop', { kind: 'ServiceAccount', name: 'robot' }),
   ])
-  const checks = (isKnown: boolean) =>
+  const getFailedChecks = (isKnown: boolean) =>
     findBindingProblems(model, {
       isRoleListLoaded: () => isKnown,
       serviceAccountExists: () => (isKnown ? false : null),
     }).map(({ check }) => check)
-  expect(checks(true)).toEqual(['malformed', 'anonymous', 'missingRole', 'missingAccount'])
-  expect(checks(false)).toEqual(['malformed', 'anonymous'])
+  expect(getFailedChecks(true)).toEqual(['malformed', 'anonymous', 'missingRole', 'missingAccount'])
+  expect(getFailedChecks(false)).toEqual(['malformed', 'anonymous'])
 })
 
 it('marks a step that depends on Pods that could not be listed', () => {
@@ -155,7 +161,7 @@ describe('escalation to one of several administrators', () => {
   const pods = accounts.flatMap(({ namespace, name }) =>
     Array.from({ length: 30 }, (_, index) => ({ namespace, name: `${name}-${index}`, serviceAccount: name })),
   )
-  const rbac = '.rbac.authorization.k8s.io'
+  const rbacSuffix = '.rbac.authorization.k8s.io'
   const webhooks = 'mutatingwebhookconfigurations.admissionregistration.k8s.io'
 
   it.each<[string, string | undefined, ...Parameters<typeof accessRequest>[]]>([
@@ -167,11 +173,16 @@ describe('escalation to one of several administrators', () => {
     [
       'escalate',
       'ops/first',
-      ['escalate', `roles${rbac}`],
-      ['patch', `roles${rbac}`],
+      ['escalate', `roles${rbacSuffix}`],
+      ['patch', `roles${rbacSuffix}`],
       ['get', 'pods', 'ops'],
     ],
-    ['bind', undefined, ['bind', `clusterroles${rbac}`, '', 'all'], ['create', `clusterrolebindings${rbac}`]],
+    [
+      'bind',
+      undefined,
+      ['bind', `clusterroles${rbacSuffix}`, '', 'all'],
+      ['create', `clusterrolebindings${rbacSuffix}`],
+    ],
     ['impersonate', '/system:masters', ['impersonate', 'groups'], ['impersonate', 'serviceaccounts', 'shop']],
   ])('finds an escalation through the %s rule', (rule, target, ...requests) => {
     const grants = requests.flatMap(item => createMinimalGrant(ada, accessRequest(...item)))

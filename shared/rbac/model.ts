@@ -58,7 +58,7 @@ export interface SubjectGrants extends RbacSubject {
 
 export const masters = groupSubject('system:masters')
 const apiVersion = 'rbac.authorization.k8s.io/v1'
-const defaultRoles = /^(cluster-admin|admin|edit|view|system:.*)$/
+const defaultRolePattern = /^(cluster-admin|admin|edit|view|system:.*)$/
 const anyUser: Subject = { username: '', groups: [] }
 
 const refOf = ({ kind, metadata }: KubeObject): RbacRef => ({
@@ -104,7 +104,9 @@ export class AccessModel {
     const roles = objects.filter(({ kind }) => kind.endsWith('Role'))
     this.#roles = new Map(roles.map(role => [refKey(refOf(role)), role]))
     for (const role of roles) this.#checkRules(role)
-    this.bindings = objects.filter(({ kind }) => kind.endsWith('RoleBinding')).map(item => this.#read(item))
+    this.bindings = objects
+      .filter(({ kind }) => kind.endsWith('RoleBinding'))
+      .map(item => this.#readBinding(item))
     for (const binding of this.bindings)
       for (const key of binding.subjects
         .map(subjectKey)
@@ -117,7 +119,7 @@ export class AccessModel {
 
   /** The subjects that may make a request. With `inAnyNamespace`, the RoleBindings of every namespace count. */
   whoCan(request: AccessRequest, inAnyNamespace = false): readonly SubjectGrants[] {
-    const found = new Map([[subjectKey(masters), { ...masters, grants: [] as Grant[] }]])
+    const bySubject = new Map([[subjectKey(masters), { ...masters, grants: [] as Grant[] }]])
     const matchCache = new Map<readonly BoundRule[], BoundRule | undefined>()
     for (const binding of this.bindings) {
       const { rules } = binding
@@ -132,12 +134,12 @@ export class AccessModel {
       if (rule === undefined) continue
       for (const subject of binding.subjects) {
         const key = subjectKey(subject)
-        const entry = found.get(key) ?? { ...subject, grants: [] }
-        found.set(key, entry)
+        const entry = bySubject.get(key) ?? { ...subject, grants: [] }
+        bySubject.set(key, entry)
         entry.grants.push(toGrant(binding, rule))
       }
     }
-    return [...found.keys()].sort().flatMap(key => found.get(key) ?? [])
+    return [...bySubject.keys()].sort().flatMap(key => bySubject.get(key) ?? [])
   }
 
   /**
@@ -146,11 +148,11 @@ export class AccessModel {
    */
   bindingsOf(identity: Subject, namespace?: string): readonly Binding[] {
     const suffixes = namespace === undefined ? [''] : namespace === '' ? ['\n'] : ['\n', `\n${namespace}`]
-    const found = new Set<Binding>()
+    const result = new Set<Binding>()
     for (const key of subjectKeysOf(identity))
       for (const suffix of suffixes)
-        for (const binding of this.#bySubject.get(key + suffix) ?? []) found.add(binding)
-    return [...found]
+        for (const binding of this.#bySubject.get(key + suffix) ?? []) result.add(binding)
+    return [...result]
   }
 
   can(identity: Subject, request: AccessRequest): boolean {
@@ -178,7 +180,7 @@ export class AccessModel {
     ]
   }
 
-  #read(binding: KubeObject): Binding {
+  #readBinding(binding: KubeObject): Binding {
     const ref = refOf(binding)
     const kind = textAt(binding, 'roleRef', 'kind')
     const role = {
@@ -196,7 +198,7 @@ export class AccessModel {
       return subject === null ? [] : [[subjectKey(subject), subject] as const]
     })
     const object = this.#roles.get(refKey(role))
-    const isDefaultRole = kind === 'ClusterRole' && defaultRoles.test(role.name)
+    const isDefaultRole = kind === 'ClusterRole' && defaultRolePattern.test(role.name)
     if (object === undefined && isDefaultRole && !this.#roles.has('ClusterRole//cluster-admin'))
       this.absentDefaultRoles.add(role.name)
     // Without a namespace, a RoleBinding would count as cluster-wide.
@@ -255,16 +257,16 @@ export class AccessModel {
   }
 }
 
-const isStrings = (value: unknown): boolean =>
+const isStringArray = (value: unknown): boolean =>
   Array.isArray(value) && value.every(item => typeof item === 'string')
 
 function isValidRule(rule: unknown): boolean {
   const fields = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceURLs']
-  const has = (field: string): boolean => listAt(rule, field).length > 0
+  const hasItems = (field: string): boolean => listAt(rule, field).length > 0
   return (
-    fields.every(field => isStrings(at(rule, field) ?? [])) &&
-    has('verbs') &&
-    (has('nonResourceURLs') || (has('apiGroups') && has('resources')))
+    fields.every(field => isStringArray(at(rule, field) ?? [])) &&
+    hasItems('verbs') &&
+    (hasItems('nonResourceURLs') || (hasItems('apiGroups') && hasItems('resources')))
   )
 }
 
@@ -278,9 +280,9 @@ function readSelector(value: unknown): LabelSelector | null {
   const [labels, expressions] = [value.matchLabels ?? {}, value.matchExpressions ?? []]
   const isWellFormed =
     isMapping(labels) &&
-    isStrings(Object.values(labels)) &&
+    isStringArray(Object.values(labels)) &&
     Array.isArray(expressions) &&
-    expressions.every(item => isMapping(item) && isStrings(item.values ?? []))
+    expressions.every(item => isMapping(item) && isStringArray(item.values ?? []))
   const parsed = isWellFormed ? toLabelSelector(value) : null
   return parsed?.ok ? parsed.selector : null
 }

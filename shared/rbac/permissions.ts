@@ -48,7 +48,7 @@ export function getSubjectRules(model: AccessModel, identity: Subject): readonly
 }
 
 export function expandPermissions(rules: readonly ScopedRule[]): readonly Permission[] {
-  const found = new Map<string, Permission & { readonly grants: Grant[] }>()
+  const byKey = new Map<string, Permission & { readonly grants: Grant[] }>()
   for (const { namespace, rule, grant } of rules) {
     for (const part of breakDownRule(rule)) {
       const [path = ''] = part.nonResourceURLs
@@ -63,12 +63,12 @@ export function expandPermissions(rules: readonly ScopedRule[]): readonly Permis
         verb: part.verbs[0] ?? '',
       }
       const key = Object.values(permission).join('\n')
-      const entry = found.get(key) ?? { ...permission, grants: [] }
-      found.set(key, entry)
+      const entry = byKey.get(key) ?? { ...permission, grants: [] }
+      byKey.set(key, entry)
       if (grant !== null) entry.grants.push(grant)
     }
   }
-  return [...found.keys()].sort().flatMap(key => found.get(key) ?? [])
+  return [...byKey.keys()].sort().flatMap(key => byKey.get(key) ?? [])
 }
 
 /** The maximum number of permissions to list or compare per subject. */
@@ -110,10 +110,10 @@ export function findNearestGrants(
             ['group', { group: apiGroups[0] ?? '' }],
           ]
         : [['namespace', {}]]
-      const near = variants.find(([, change]) => allows(bound, { ...request, ...change }))
-      return near === undefined || (inScope && allows(bound, request))
+      const match = variants.find(([, change]) => allows(bound, { ...request, ...change }))
+      return match === undefined || (inScope && allows(bound, request))
         ? []
-        : { ...toGrant(binding, bound), differs: near[0] }
+        : { ...toGrant(binding, bound), differs: match[0] }
     })
   })
 }

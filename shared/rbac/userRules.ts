@@ -42,21 +42,21 @@ export function resolveUserRules(
 ): UserRules {
   const rules: RoleRule[] = []
   const errors = new Set<string>()
-  let incomplete: UnknownLookup | null = null
+  let failedLookup: UnknownLookup | null = null
   const collect = (lookup: ListLookup, scope: string): void => {
-    incomplete ??= checkIncomplete(lookup)
+    failedLookup ??= checkIncomplete(lookup)
     if (lookup.state === 'unknown') return
     for (const binding of lookup.items) {
       if (findMatchingSubject(binding, user, scope) === null) continue
-      const role = referencedRules(source, fieldsOf(binding.roleRef), scope, resource)
+      const role = resolveRoleRef(source, fieldsOf(binding.roleRef), scope, resource)
       if (role.state === 'found') rules.push(...role.rules)
       else if (role.state === 'absent') errors.add(role.message)
-      else incomplete ??= role
+      else failedLookup ??= role
     }
   }
   collect(listObjects(source, clusterRoleBindings, ''), '')
   if (namespace !== '') collect(listObjects(source, roleBindings, namespace), namespace)
-  return { rules, errors: [...errors], failedLookup: incomplete }
+  return { rules, errors: [...errors], failedLookup }
 }
 
 export type ReferencedRules =
@@ -65,15 +65,15 @@ export type ReferencedRules =
   | UnknownLookup
 
 /** Resolves a `roleRef` to its rules. */
-export function referencedRules(
+export function resolveRoleRef(
   source: ObjectSource,
-  reference: Fields,
+  roleRef: Fields,
   namespace: string,
   resource: string,
 ): ReferencedRules {
-  const name = stringOf(reference.name)
-  const isCluster = stringOf(reference.kind) === 'ClusterRole'
-  const lookup = listObjects(source, isCluster ? clusterRoles : roles, isCluster ? '' : namespace)
+  const name = stringOf(roleRef.name)
+  const isClusterRole = stringOf(roleRef.kind) === 'ClusterRole'
+  const lookup = listObjects(source, isClusterRole ? clusterRoles : roles, isClusterRole ? '' : namespace)
   const role =
     lookup.state === 'known' ? lookup.items.find(item => identityOf(item).name === name) : undefined
   if (role !== undefined) return { state: 'found', rules: readRoleRules(role.rules) }

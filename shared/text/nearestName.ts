@@ -6,9 +6,9 @@ export function nearestName(input: string, names: Iterable<string>): string | nu
   let minDistance = Math.min(maxEdits, Math.floor(input.length / 3)) + 1
   for (const name of names) {
     if (name === input || Math.abs(name.length - input.length) >= minDistance) continue
-    const edits = editDistance(input.toLowerCase(), name.toLowerCase())
-    if (edits >= minDistance) continue
-    minDistance = edits
+    const distance = editDistance(input.toLowerCase(), name.toLowerCase())
+    if (distance >= minDistance) continue
+    minDistance = distance
     nearest = name
   }
   return nearest
@@ -19,8 +19,8 @@ function editDistance(a: string, b: string): number {
   for (const [i, letter] of [...a].entries()) {
     const next = [i + 1]
     for (let j = 0; j < b.length; j++) {
-      const replaced = (row[j] ?? 0) + (letter === b[j] ? 0 : 1)
-      next.push(Math.min(replaced, (row[j + 1] ?? 0) + 1, (next[j] ?? 0) + 1))
+      const substitutionCost = (row[j] ?? 0) + (letter === b[j] ? 0 : 1)
+      next.push(Math.min(substitutionCost, (row[j + 1] ?? 0) + 1, (next[j] ?? 0) + 1))
     }
     row = next
   }

@@ -104,7 +104,7 @@ export function keepAlivePolicies(): readonly KubeObject[] {
       resources: ['keepers'],
     },
   ]
-  const shared = {
+  const commonSpec = {
     paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
     matchConstraints: { resourceRules: rules },
   }
@@ -118,7 +118,7 @@ export function keepAlivePolicies(): readonly KubeObject[] {
       apiVersion,
       kind: 'ValidatingAdmissionPolicy',
       metadata: { name: 'keeper' },
-      spec: { ...shared, validations: [{ expression: 'true' }] },
+      spec: { ...commonSpec, validations: [{ expression: 'true' }] },
     },
     {
       apiVersion,
@@ -130,7 +130,7 @@ export function keepAlivePolicies(): readonly KubeObject[] {
       apiVersion,
       kind: 'MutatingAdmissionPolicy',
       metadata: { name: 'keeper' },
-      spec: { ...shared, reinvocationPolicy: 'Never', mutations: [mutation] },
+      spec: { ...commonSpec, reinvocationPolicy: 'Never', mutations: [mutation] },
     },
     {
       apiVersion,

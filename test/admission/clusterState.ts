@@ -26,9 +26,12 @@ export function createRecordedCluster({
   now,
   webhookResponse,
 }: ClusterStateOptions): ClusterState {
-  const all = dedupe([...base.objects, ...objects])
-  const byKind = Map.groupBy(all, object => `${splitApiVersion(object.apiVersion).group}/${object.kind}`)
-  const resources: readonly ResourceInfo[] = [...base.resources, ...customResources(all)]
+  const allObjects = dedupe([...base.objects, ...objects])
+  const byKind = Map.groupBy(
+    allObjects,
+    object => `${splitApiVersion(object.apiVersion).group}/${object.kind}`,
+  )
+  const resources: readonly ResourceInfo[] = [...base.resources, ...customResources(allObjects)]
   const schemas = new Map<string, SchemaLookup>()
   const cluster: ClusterState = {
     minor: base.minor,
@@ -95,5 +98,5 @@ function isOfKind(schema: unknown, { group, version, kind }: GroupVersionKind): 
 }
 
 /** The cast is safe because API server responses are always JSON. */
-export const jsonObject = (value: unknown): JsonObject | null =>
+export const asJsonObject = (value: unknown): JsonObject | null =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as JsonObject) : null

@@ -22,7 +22,7 @@ export interface CorpusObject {
 export const rejectedFile = 'broken-failure-policy-ignore-ellipsis.yaml'
 
 /** Parses every object in the corpus. Returns an empty array if the corpus is missing. */
-export function corpusObjects(): readonly CorpusObject[] {
+export function readCorpusObjects(): readonly CorpusObject[] {
   if (!existsSync(corpusFolder)) return []
   const files = readdirSync(corpusFolder, { recursive: true, encoding: 'utf8' }).sort()
   return files
@@ -62,7 +62,13 @@ export function toCreateRequest(
   )
   const body = isNamespaced ? ({ ...object, metadata: { ...metadata, namespace } } as KubeObject) : object
   return {
-    id, operation: 'create', group, version, resource, object: body, dryRun: true,
+    id,
+    operation: 'create',
+    group,
+    version,
+    resource,
+    object: body,
+    dryRun: true,
     ...(isNamespaced ? { namespace } : {}),
     expect: { outcome: 'allowed' },
   }

@@ -11,12 +11,12 @@ import type { BaseState } from './recording.ts'
 export interface ExplanationReport {
   /** Describes each step or expression that has no explanation. */
   readonly unexplained: readonly string[]
-  readonly traces: number
+  readonly traceCount: number
   /** The number of admission steps that matched. */
-  readonly matched: number
+  readonly matchedCount: number
 }
 
-const namespaces: readonly KubeObject[] = [
+const namespaceObjects: readonly KubeObject[] = [
   { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop', labels: {} } },
   { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace: 'shop' } },
 ]
@@ -24,15 +24,18 @@ const namespaces: readonly KubeObject[] = [
 /** Traces requests matching each admission object's rules, and checks that every step is explained. */
 export function checkExplanations(
   base: BaseState,
-  configured: readonly CorpusObject[],
+  admissionObjects: readonly CorpusObject[],
   corpus: readonly CorpusObject[],
 ): ExplanationReport {
   const unexplained: string[] = []
-  let [traces, matched] = [0, 0]
-  for (const entry of configured) {
-    const objects = withRelatedObjects(entry, configured)
+  let [traceCount, matchedCount] = [0, 0]
+  for (const entry of admissionObjects) {
+    const objects = withRelatedObjects(entry, admissionObjects)
     const cluster = createRecordedCluster({
-      base, objects: [...namespaces, ...objects], documents: {}, now: 0,
+      base,
+      objects: [...namespaceObjects, ...objects],
+      documents: {},
+      now: 0,
       webhookResponse: () => null,
     })
     const compiled = new CompiledPolicies()
@@ -43,9 +46,9 @@ export function checkExplanations(
           { ...cluster },
           { compiled },
         )
-        traces++
+        traceCount++
         const admissionSteps = trace.steps.filter(({ kind }) => /Webhook|Admission/.test(kind))
-        matched += admissionSteps.filter(({ outcome }) => outcome !== 'notMatched').length
+        matchedCount += admissionSteps.filter(({ outcome }) => outcome !== 'notMatched').length
         unexplained.push(...findUnexplained(entry.id, trace))
         if (
           admissionSteps.length === 0 &&
@@ -58,7 +61,7 @@ export function checkExplanations(
           )
       }
   }
-  return { unexplained: [...new Set(unexplained)], traces, matched }
+  return { unexplained: [...new Set(unexplained)], traceCount, matchedCount }
 }
 
 /** A binding alone does nothing. */
@@ -84,13 +87,13 @@ function findUnexplained(id: string, { steps }: Trace): readonly string[] {
 /** Returns the object with its bindings or bound policy. Generates a binding if there is none. */
 function withRelatedObjects(
   { object: raw, id }: CorpusObject,
-  configured: readonly CorpusObject[],
+  admissionObjects: readonly CorpusObject[],
 ): readonly KubeObject[] {
   const object = withName(toServedVersion(raw))
   const { kind } = object
   if (kind.endsWith('WebhookConfiguration')) return [object]
   const folder = id.split('/')[0]
-  const siblings = configured
+  const siblings = admissionObjects
     .filter(other => other.id.split('/')[0] === folder)
     .map(other => withName(toServedVersion(other.object)))
   if (kind.endsWith('Binding')) {
@@ -144,8 +147,8 @@ function getRequestTargets(
     const { apiGroups, apiVersions, resources, operations } = fieldsOf(rule)
     const [group = ''] = listOf(apiGroups).map(textOf)
     const [version = ''] = listOf(apiVersions).map(textOf)
-    const all = listOf(resources).map(textOf)
-    for (const [resource = '', subresource = ''] of (all.length > 0 ? all : ['pods']).map(entry =>
+    const patterns = listOf(resources).map(textOf)
+    for (const [resource = '', subresource = ''] of (patterns.length > 0 ? patterns : ['pods']).map(entry =>
       entry.split('/'),
     ))
       for (const operation of expandOperations(operations)) {
@@ -172,28 +175,31 @@ const fakeResource = (
   resource: string,
 ): ResourceInfo => ({
   ...template,
-  group, version: version.replace('*', 'v1'), resource, kind: 'Unserved',
+  group,
+  version: version.replace('*', 'v1'),
+  resource,
+  kind: 'Unserved',
 })
 
 function expandOperations(operations: unknown): readonly RequestTarget['operation'][] {
   const declared = listOf(operations).map(textOf)
-  const all = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] as const
-  const found = all.filter(entry => declared.includes(entry) || declared.includes('*'))
-  return found.length === 0 ? ['CREATE'] : found
+  const allOperations = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] as const
+  const matches = allOperations.filter(entry => declared.includes(entry) || declared.includes('*'))
+  return matches.length === 0 ? ['CREATE'] : matches
 }
 
 /** Returns null (unknown content), a minimal object, and up to two corpus objects of the kind. */
 function sampleObjects(info: ResourceInfo, corpus: readonly CorpusObject[]): readonly (JsonObject | null)[] {
   const apiVersion = info.group === '' ? info.version : `${info.group}/${info.version}`
-  const found = corpus.filter(
+  const matches = corpus.filter(
     ({ object }) =>
       object.kind === info.kind && splitApiVersion(textOf(object.apiVersion)).group === info.group,
   )
-  const bare = { apiVersion, kind: info.kind, metadata: { name: 'minimal' } }
+  const minimalObject = { apiVersion, kind: info.kind, metadata: { name: 'minimal' } }
   return [
     null,
-    bare,
-    ...found.slice(0, 2).map(({ object }) => ({ ...object, apiVersion })),
+    minimalObject,
+    ...matches.slice(0, 2).map(({ object }) => ({ ...object, apiVersion })),
   ] as (JsonObject | null)[]
 }
 

@@ -29,7 +29,7 @@ function withoutWebhook(object: KubeObject): KubeObject {
 }
 
 /** Generates custom resources for each CRD, ranging from empty to thoroughly invalid. */
-export function customObjects(crds: readonly KubeObject[]): readonly CorpusObject[] {
+export function generateCustomObjects(crds: readonly KubeObject[]): readonly CorpusObject[] {
   return crds.flatMap(crd => {
     const { group, names, versions } = fieldsOf(crd.spec)
     const kind = textOf(fieldsOf(names).kind)
@@ -46,7 +46,7 @@ export function customObjects(crds: readonly KubeObject[]): readonly CorpusObjec
 }
 
 /** Only the storage version gets a full sample, because other versions lose their extra fields on write. */
-const generateBodies = (schema: unknown, isStored: boolean): readonly object[] => {
+const generateBodies = (schema: unknown, isStorageVersion: boolean): readonly object[] => {
   const {
     apiVersion: _,
     kind: __,
@@ -58,7 +58,7 @@ const generateBodies = (schema: unknown, isStored: boolean): readonly object[] =
     {},
     { spec: {}, unknown: { a: 1 } },
     { spec: 'text' },
-    ...(isStored ? [sample] : []),
+    ...(isStorageVersion ? [sample] : []),
     fieldsOf(corruptTypes(sample)),
   ]
 }
@@ -79,13 +79,13 @@ function generateSample(schema: unknown, depth: number): unknown {
   switch (type) {
     case 'object': {
       if (depth > 4) return {}
-      const inner = Object.entries(fieldsOf(properties)).map(([name, property]) => [
+      const entries = Object.entries(fieldsOf(properties)).map(([name, property]) => [
         name,
         generateSample(property, depth + 1),
       ])
       if (additionalProperties !== undefined)
-        inner.push(['key', generateSample(additionalProperties, depth + 1)])
-      return Object.fromEntries(inner.filter(([, value]) => value !== undefined))
+        entries.push(['key', generateSample(additionalProperties, depth + 1)])
+      return Object.fromEntries(entries.filter(([, value]) => value !== undefined))
     }
     case 'array':
       return depth > 4 ? [] : [generateSample(items, depth + 1)]
@@ -107,7 +107,7 @@ function corruptTypes(value: unknown, counter = { count: 0 }): unknown {
   if (Array.isArray(value)) return value.map(item => corruptTypes(item, counter))
   if (typeof value === 'object' && value !== null)
     return Object.fromEntries(
-      Object.entries(value).map(([name, inner]) => [name, corruptTypes(inner, counter)]),
+      Object.entries(value).map(([name, child]) => [name, corruptTypes(child, counter)]),
     )
   if (counter.count % 3 !== 0) return value
   return typeof value === 'string' ? 7 : 'wrong-type'

@@ -34,13 +34,13 @@ export function getAdmissionExpectation({ operation, expect }: CaseRequest): Exp
 }
 
 /** Describes each mismatch between the expectation and the observed outcome. */
-export function differences(expected: Expectation, actual: Observed): readonly string[] {
+export function findDifferences(expected: Expectation, actual: Observed): readonly string[] {
   return [
     ...outcomeDifferences(expected, actual),
     ...textDifferences(expected, actual),
     ...warningDifferences(expected, actual),
-    ...Object.entries(expected.audit ?? {}).flatMap(([prefix, part]) =>
-      auditDifferences(prefix, part, actual.audit),
+    ...Object.entries(expected.audit ?? {}).flatMap(([prefix, substring]) =>
+      auditDifferences(prefix, substring, actual.audit),
     ),
     ...(expected.causes === undefined
       ? []
@@ -65,10 +65,10 @@ function outcomeDifferences({ outcome, code }: Expectation, actual: Observed): r
 
 function textDifferences(expected: Expectation, { message, reason }: Observed): readonly string[] {
   const mismatches: string[] = []
-  for (const part of expected.message ?? [])
-    if (!message.includes(part)) mismatches.push(`“${part}” is not in the message “${message}”`)
-  for (const part of expected.notMessage ?? [])
-    if (message.includes(part)) mismatches.push(`“${part}” is in the message “${message}”`)
+  for (const substring of expected.message ?? [])
+    if (!message.includes(substring)) mismatches.push(`“${substring}” is not in the message “${message}”`)
+  for (const substring of expected.notMessage ?? [])
+    if (message.includes(substring)) mismatches.push(`“${substring}” is in the message “${message}”`)
   if (expected.messageEquals !== undefined && expected.messageEquals !== message)
     mismatches.push(`the message is “${message}”, not “${expected.messageEquals}”`)
   if (expected.reason !== undefined && expected.reason !== reason)
@@ -78,32 +78,34 @@ function textDifferences(expected: Expectation, { message, reason }: Observed): 
 
 function warningDifferences(expected: Expectation, { warnings }: Observed): readonly string[] {
   const mismatches = (expected.warnings ?? [])
-    .filter(part => !warnings.some(warning => warning.includes(part)))
-    .map(part => `no warning contains “${part}”: ${JSON.stringify(warnings)}`)
+    .filter(substring => !warnings.some(warning => warning.includes(substring)))
+    .map(substring => `no warning contains “${substring}”: ${JSON.stringify(warnings)}`)
   const count = expected.warningCount
   return count === undefined || count === warnings.length
     ? mismatches
     : [...mismatches, `expected ${count} warnings, got ${warnings.length}: ${JSON.stringify(warnings)}`]
 }
 
-function auditDifferences(prefix: string, part: string, actual: Observed['audit']): readonly string[] {
+function auditDifferences(prefix: string, substring: string, actual: Observed['audit']): readonly string[] {
   const values = Object.entries(actual).flatMap(([key, value]) => (key.startsWith(prefix) ? [value] : []))
-  if (part === '<absent>') return values.length === 0 ? [] : [`unexpected audit annotation ${prefix}: ${values[0]}`]
-  return values.some(value => value.includes(part))
+  if (substring === '<absent>')
+    return values.length === 0 ? [] : [`unexpected audit annotation ${prefix}: ${values[0]}`]
+  return values.some(value => value.includes(substring))
     ? []
-    : [`audit annotation ${prefix} does not contain “${part}”: ${JSON.stringify(actual)}`]
+    : [`audit annotation ${prefix} does not contain “${substring}”: ${JSON.stringify(actual)}`]
 }
 
 function callDifferences(
   expected: NonNullable<Expectation['calls']>,
   actual: readonly ObservedCall[],
 ): readonly string[] {
-  const names = expected.map(call => (typeof call === 'string' ? call : String(call.hook)))
-  const called = actual.map(({ hook }) => hook)
-  if (names.join() !== called.join()) return [`expected calls to [${names}], got [${called}]`]
+  const expectedNames = expected.map(call => (typeof call === 'string' ? call : String(call.hook)))
+  const actualNames = actual.map(({ hook }) => hook)
+  if (expectedNames.join() !== actualNames.join())
+    return [`expected calls to [${expectedNames}], got [${actualNames}]`]
   return expected.flatMap((call, index) => {
     if (typeof call === 'string') return []
-    const { hook, ...parts } = call
-    return findMismatches(parts, actual[index]?.request, `call of ${hook}`)
+    const { hook, ...expectedRequest } = call
+    return findMismatches(expectedRequest, actual[index]?.request, `call of ${hook}`)
   })
 }

@@ -42,5 +42,7 @@ export function findMismatches(expected: unknown, actual: unknown, path = ''): r
       findMismatches(value, actual[key], `${path}.${key}`),
     )
   }
-  return expected === actual ? [] : [`${path}: expected ${JSON.stringify(expected)}, got ${JSON.stringify(actual)}`]
+  return expected === actual
+    ? []
+    : [`${path}: expected ${JSON.stringify(expected)}, got ${JSON.stringify(actual)}`]
 }

@@ -5,7 +5,7 @@ import { locateObject, toApiPath } from './apiPath.ts'
 import { readDocuments } from './base.ts'
 import { keepAlivePolicies, waitForAdmissionSync } from './canary.ts'
 import { type AdmissionCase, type CaseRequest, type Variant, withHook } from './case.ts'
-import { differences, type Observed, type ObservedCall } from './expectation.ts'
+import { findDifferences, type Observed, type ObservedCall } from './expectation.ts'
 import { fieldsOf } from './json.ts'
 import type { RecordedRequest } from './recording.ts'
 import { send, statusOf } from './send.ts'
@@ -62,13 +62,13 @@ export class LiveCaseRunner {
 
   async #runVariant(caseId: string, variant: Variant): Promise<readonly RecordedRequest[]> {
     const recorded: RecordedRequest[] = []
-    let written = variant.setup
-    let state = await this.#readBack(written)
+    let writtenObjects = variant.setup
+    let state = await this.#readBack(writtenObjects)
     for (const request of variant.requests) {
       if (request.before !== undefined) {
         for (const object of request.before) await this.#writer.put(object)
-        written = [...written, ...request.before]
-        state = await this.#readBack(written)
+        writtenObjects = [...writtenObjects, ...request.before]
+        state = await this.#readBack(writtenObjects)
       }
       const stored = await this.#readStored(request)
       const at = Date.now()
@@ -101,17 +101,17 @@ export class LiveCaseRunner {
     for (let remaining = tries; ; remaining--) {
       if (request.recompute !== undefined) await this.#touchPolicies(variant)
       const observed = await this.#sendOnce(variant, request)
-      if (remaining === 1 || differences(request.expect, observed).length === 0) return observed
+      if (remaining === 1 || findDifferences(request.expect, observed).length === 0) return observed
       await sleep(retryDelayMs)
     }
   }
 
   async #sendOnce({ id }: Variant, request: CaseRequest): Promise<Observed> {
     const { webhook } = this.#cluster
-    const isRecorded = request.expect.calls !== undefined
-    const previousCalls = isRecorded ? (await webhook.requests(`/${id}/`)).length : 0
+    const shouldRecordCalls = request.expect.calls !== undefined
+    const previousCallCount = shouldRecordCalls ? (await webhook.requests(`/${id}/`)).length : 0
     const response = await send(this.#server, request).catch(toDroppedResponse)
-    const calls = isRecorded ? (await webhook.requests(`/${id}/`)).slice(previousCalls) : []
+    const calls = shouldRecordCalls ? (await webhook.requests(`/${id}/`)).slice(previousCallCount) : []
     return {
       ...statusOf(response),
       code: response.code,
@@ -139,33 +139,36 @@ export class LiveCaseRunner {
   }
 
   /** Reads back the stored objects, their namespaces' accounts, limits and quotas, and CRD schemas. */
-  async #readBack(written: readonly KubeObject[]): Promise<Pick<RecordedRequest, 'objects' | 'documents'>> {
+  async #readBack(
+    writtenObjects: readonly KubeObject[],
+  ): Promise<Pick<RecordedRequest, 'objects' | 'documents'>> {
     const paths = new Set<string>()
-    for (const object of written) {
+    for (const object of writtenObjects) {
       const location = locateObject(object, this.#writer.resources)
       if (location !== null) paths.add(toApiPath(location))
     }
-    const namespaces = written.filter(({ kind }) => kind === 'Namespace')
-    const lists = namespaces.flatMap(({ metadata: { name: namespace } }) =>
+    const namespaces = writtenObjects.filter(({ kind }) => kind === 'Namespace')
+    const listPaths = namespaces.flatMap(({ metadata: { name: namespace } }) =>
       ['serviceaccounts', 'limitranges', 'resourcequotas'].map(resource =>
         toApiPath({ group: '', version: 'v1', resource, namespace }),
       ),
     )
     const objects: KubeObject[] = []
-    for (const path of paths) objects.push(...[await this.#server.read(path)].filter(found => found !== null))
-    for (const path of lists) objects.push(...(await this.#server.list(path)))
-    const custom = written.flatMap(({ kind, spec }) =>
-      kind === 'CustomResourceDefinition' ? definedVersions(spec) : [],
+    for (const path of paths)
+      objects.push(...[await this.#server.read(path)].filter(object => object !== null))
+    for (const path of listPaths) objects.push(...(await this.#server.list(path)))
+    const crdVersions = writtenObjects.flatMap(({ kind, spec }) =>
+      kind === 'CustomResourceDefinition' ? getServedVersions(spec) : [],
     )
-    return { objects, documents: await this.#waitForDocuments([...new Set(custom)]) }
+    return { objects, documents: await this.#waitForDocuments([...new Set(crdVersions)]) }
   }
 
   /** A CRD's schema is published shortly after the CRD is served. */
   async #waitForDocuments(versions: readonly string[]): Promise<Readonly<Record<string, unknown>>> {
     if (versions.length === 0) return {}
     for (let remaining = 20; ; remaining--) {
-      const found = await readDocuments(this.#server, versions)
-      if (remaining === 0 || Object.keys(found).length === versions.length) return found
+      const documents = await readDocuments(this.#server, versions)
+      if (remaining === 0 || Object.keys(documents).length === versions.length) return documents
       await sleep(retryDelayMs)
     }
   }
@@ -182,7 +185,7 @@ function isPolicy({ apiVersion }: KubeObject): boolean {
   return apiVersion.startsWith('admissionregistration.k8s.io/')
 }
 
-function definedVersions(spec: unknown): readonly string[] {
+function getServedVersions(spec: unknown): readonly string[] {
   const { group, versions } = spec as {
     readonly group: string
     readonly versions: readonly { readonly name: string; readonly served: boolean }[]

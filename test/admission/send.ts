@@ -30,7 +30,7 @@ export function send(server: ApiServer, request: RequestSpec): Promise<ApiServer
 async function sendOnce(server: ApiServer, request: RequestSpec): Promise<ApiServerResponse> {
   const { operation, query = {}, as, dryRun = false } = request
   const objectPath = toApiPath(request)
-  const options = (overrides: CallOptions = {}): CallOptions => ({
+  const buildOptions = (overrides: CallOptions = {}): CallOptions => ({
     ...overrides,
     ...(as === undefined ? {} : { as }),
     query: { ...query, ...overrides.query, ...(dryRun ? { dryRun: 'All' } : {}) },
@@ -39,13 +39,13 @@ async function sendOnce(server: ApiServer, request: RequestSpec): Promise<ApiSer
     case 'create': {
       const isSubresource = (request.subresource ?? '') !== ''
       const path = isSubresource ? objectPath : toApiPath({ ...request, name: '' })
-      return await server.call('POST', path, options({ body: request.object, query: { fieldManager } }))
+      return await server.call('POST', path, buildOptions({ body: request.object, query: { fieldManager } }))
     }
     case 'update': {
       const put = async (): Promise<ApiServerResponse> => {
         const stored = request.replaceFrom === undefined ? null : await server.read(objectPath)
         const body = getRequestObject(request, stored)
-        return await server.call('PUT', objectPath, options({ body, query: { fieldManager } }))
+        return await server.call('PUT', objectPath, buildOptions({ body, query: { fieldManager } }))
       }
       // A controller can change the object between the read and the write.
       const isStale = (response: ApiServerResponse): boolean =>
@@ -58,23 +58,27 @@ async function sendOnce(server: ApiServer, request: RequestSpec): Promise<ApiSer
       return await server.call(
         'PATCH',
         objectPath,
-        options({ body: request.patch, type, query: { fieldManager } }),
+        buildOptions({ body: request.patch, type, query: { fieldManager } }),
       )
     }
     case 'apply': {
       const type = 'application/apply-patch+yaml'
-      const forced = { fieldManager, force: 'true' }
-      return await server.call('PATCH', objectPath, options({ body: request.object, type, query: forced }))
+      const applyQuery = { fieldManager, force: 'true' }
+      return await server.call(
+        'PATCH',
+        objectPath,
+        buildOptions({ body: request.object, type, query: applyQuery }),
+      )
     }
     case 'delete':
-      return await server.call('DELETE', objectPath, options())
+      return await server.call('DELETE', objectPath, buildOptions())
     case 'deletecollection':
-      return await server.call('DELETE', toApiPath({ ...request, name: '' }), options())
+      return await server.call('DELETE', toApiPath({ ...request, name: '' }), buildOptions())
     case 'connect':
-      return await server.call('POST', objectPath, options())
+      return await server.call('POST', objectPath, buildOptions())
     case 'get':
     case 'list':
-      return await server.call('GET', objectPath, options())
+      return await server.call('GET', objectPath, buildOptions())
   }
 }
 

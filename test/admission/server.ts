@@ -126,8 +126,8 @@ export class ApiServer {
   /** Waits for the request's audit event and returns its annotations. */
   async getAuditAnnotations({ auditId }: ApiServerResponse): Promise<Readonly<Record<string, string>>> {
     for (let attempts = 20; this.#audit !== null && attempts > 0; attempts--) {
-      const found = this.#audit.annotations(auditId)
-      if (found !== undefined) return found
+      const annotations = this.#audit.annotations(auditId)
+      if (annotations !== undefined) return annotations
       await sleep(25)
     }
     return {}

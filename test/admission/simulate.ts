@@ -9,7 +9,7 @@ import type {
 } from '#shared/apiserver/request/types.ts'
 import type { GroupVersionKind, JsonObject } from '#shared/kube/index.ts'
 import type { CaseRequest } from './case.ts'
-import { createRecordedCluster, jsonObject } from './clusterState.ts'
+import { asJsonObject, createRecordedCluster } from './clusterState.ts'
 import type { Observed, ObservedCall } from './expectation.ts'
 import { fieldsOf, listOf, textOf } from './json.ts'
 import type { BaseState, RecordedRequest } from './recording.ts'
@@ -25,11 +25,11 @@ export function simulateRequest(base: BaseState, recorded: RecordedRequest): Obs
   if (operation === 'get' || operation === 'list')
     return simulateRead(base, recorded, createCluster(base, recorded))
   const traces = traceRecorded(base, recorded, calls)
-  const relevant = traces.filter(trace => !isIgnoredNotFound(recorded, trace))
-  const decisive = relevant.find(({ verdict }) => verdict !== 'allowed') ?? relevant[0]
+  const relevantTraces = traces.filter(trace => !isIgnoredNotFound(recorded, trace))
+  const decidingTrace = relevantTraces.find(({ verdict }) => verdict !== 'allowed') ?? relevantTraces[0]
   const warnings = mergeWarnings(traces)
-  if (decisive === undefined) return { ...emptyResult, code: 200, warnings, calls }
-  return { ...toObserved(decisive), warnings, calls }
+  if (decidingTrace === undefined) return { ...emptyResult, code: 200, warnings, calls }
+  return { ...toObserved(decidingTrace), warnings, calls }
 }
 
 /** Merges the warnings of all traces, removing duplicates. */
@@ -43,14 +43,28 @@ export const mergeWarnings = (traces: readonly Trace[]): readonly string[] => [
  */
 export function isIgnoredNotFound({ request }: RecordedRequest, { status }: Trace): boolean {
   if (request.operation !== 'deletecollection' || status === null) return false
-  return status.reason === 'NotFound' || (status.code === 404 && !otherReasons.has(status.reason))
+  return status.reason === 'NotFound' || (status.code === 404 && !knownReasons.has(status.reason))
 }
 
 /** Known reasons take precedence over a 404 code. Source: apimachinery, api/errors/errors.go. */
-const otherReasons: ReadonlySet<string> = new Set([
-  'Unauthorized', 'Forbidden', 'AlreadyExists', 'Conflict', 'Gone', 'Invalid', 'ServerTimeout',
-  'Timeout', 'TooManyRequests', 'BadRequest', 'MethodNotAllowed', 'NotAcceptable',
-  'RequestEntityTooLarge', 'UnsupportedMediaType', 'InternalError', 'Expired', 'ServiceUnavailable',
+const knownReasons: ReadonlySet<string> = new Set([
+  'Unauthorized',
+  'Forbidden',
+  'AlreadyExists',
+  'Conflict',
+  'Gone',
+  'Invalid',
+  'ServerTimeout',
+  'Timeout',
+  'TooManyRequests',
+  'BadRequest',
+  'MethodNotAllowed',
+  'NotAcceptable',
+  'RequestEntityTooLarge',
+  'UnsupportedMediaType',
+  'InternalError',
+  'Expired',
+  'ServiceUnavailable',
 ])
 
 /**
@@ -62,13 +76,13 @@ export function traceRecorded(
   recorded: RecordedRequest,
   calls: ObservedCall[] = [],
 ): readonly Trace[] {
-  let current: TraceRequest | undefined
+  let currentRequest: TraceRequest | undefined
   const cluster = createCluster(base, recorded, (call, hook) => {
-    if (current !== undefined) calls.push({ hook, request: toAdmissionRequest(call, current) })
+    if (currentRequest !== undefined) calls.push({ hook, request: toAdmissionRequest(call, currentRequest) })
   })
   const traces: Trace[] = []
   for (const request of buildTraceRequests(base, recorded, cluster)) {
-    current = request
+    currentRequest = request
     const trace = traceRequest(request, cluster)
     traces.push(trace)
     // deletecollection stops at the first denied object.
@@ -84,7 +98,10 @@ function createCluster(
 ): ClusterState {
   const { objects, documents, at: now } = recorded
   const cluster: ClusterState = createRecordedCluster({
-    base, objects, documents, now,
+    base,
+    objects,
+    documents,
+    now,
     webhookResponse: call => {
       const url = webhookUrl(cluster, call)
       const hook = url.split('/').at(-1) ?? ''
@@ -127,10 +144,10 @@ export function toObserved(trace: Trace): Observed {
 }
 
 function describeInconclusive({ verdict, steps, dependencies, gaps }: Trace): string {
-  const unknown = steps
+  const unknownSteps = steps
     .filter(({ outcome }) => outcome === 'unknown' || outcome === 'called')
     .map(({ kind, name, reason }) => `${kind} ${name}: ${reason}`)
-  return `${verdict}: ${[...unknown, ...gaps.map(({ message }) => message)].join('; ')} ${JSON.stringify(dependencies)}`
+  return `${verdict}: ${[...unknownSteps, ...gaps.map(({ message }) => message)].join('; ')} ${JSON.stringify(dependencies)}`
 }
 
 function webhookUrl(cluster: ClusterState, { phase, configuration, index }: WebhookCall): string {
@@ -142,8 +159,8 @@ function webhookUrl(cluster: ClusterState, { phase, configuration, index }: Webh
     namespace: '',
     name: configuration,
   }
-  const found = cluster.objects(query)
-  const webhook = found.state === 'known' ? listOf(found.items[0]?.webhooks)[index] : undefined
+  const lookup = cluster.objects(query)
+  const webhook = lookup.state === 'known' ? listOf(lookup.items[0]?.webhooks)[index] : undefined
   return textOf(fieldsOf(fieldsOf(webhook).clientConfig).url)
 }
 
@@ -190,8 +207,8 @@ function buildTraceRequests(
 ): readonly TraceRequest[] {
   const { request, stored } = recorded
   if (request.operation === 'deletecollection')
-    return listOf(stored).map(item => buildTraceRequest(base, recorded, cluster, jsonObject(item)))
-  return [buildTraceRequest(base, recorded, cluster, jsonObject(stored))]
+    return listOf(stored).map(item => buildTraceRequest(base, recorded, cluster, asJsonObject(item)))
+  return [buildTraceRequest(base, recorded, cluster, asJsonObject(stored))]
 }
 
 export function buildTraceRequest(
@@ -205,7 +222,7 @@ export function buildTraceRequest(
   const isCreated = operation === 'create' || (operation === 'apply' && stored === null)
   const isDeleted = admission.operation === 'DELETE'
   const object =
-    operation === 'connect' ? connectOptions(request) : jsonObject(getRequestObject(request, stored))
+    operation === 'connect' ? connectOptions(request) : asJsonObject(getRequestObject(request, stored))
   const name =
     operation === 'deletecollection' ? '' : (request.name ?? textOf(fieldsOf(object?.metadata).name))
   const isNamespace = group === '' && resource === 'namespaces'

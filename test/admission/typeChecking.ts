@@ -19,8 +19,8 @@ export function withTypeCheckStatus(object: unknown, cluster: ClusterState): unk
       const resolve = (reference: string): unknown => schema.schemas[reference.split('/').at(-1) ?? '']
       const declared = declareSchema(readSchema(schema.schemas[schema.root], resolve), schema.root, true)
       if (declared === null) return []
-      const typed = { provider: createTypeProvider(declared.structs, true), object: declared.type }
-      const compiler = new PolicyCompiler({ minor: cluster.minor, hasParams: false, typed })
+      const schemaTypes = { provider: createTypeProvider(declared.structs, true), object: declared.type }
+      const compiler = new PolicyCompiler({ minor: cluster.minor, hasParams: false, schemaTypes })
       return compiler.compile('validation', expression).issues.map(({ message }) => message)
     })
     if (messages.length === 0) return []

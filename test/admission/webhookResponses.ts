@@ -3,11 +3,11 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import type { ScriptedResponse } from '../cluster/harness/index.ts'
 import { type AdmissionCase, hookCaBundle, hookUrl, type Variant } from './case.ts'
 
-const set = (path: string, value: unknown): ScriptedResponse => ({ patch: [{ op: 'add', path, value }] })
-const label = { op: 'add', path: '/metadata/labels', value: { added: 'yes' } }
+const setField = (path: string, value: unknown): ScriptedResponse => ({ patch: [{ op: 'add', path, value }] })
+const addLabel = { op: 'add', path: '/metadata/labels', value: { added: 'yes' } }
 
 const responses: Record<string, ScriptedResponse> = {
-  'valid-patch': { patch: [label] },
+  'valid-patch': { patch: [addLabel] },
   'text-patch': { patchRaw: 'nonsense' },
   'null-patch': { patchRaw: 'null' },
   'empty-patch': { patchRaw: '[]' },
@@ -17,21 +17,21 @@ const responses: Record<string, ScriptedResponse> = {
   'null-operation': { patchRaw: '[null]' },
   'unknown-operation': { patch: [{ op: 'merge', path: '/data' }] },
   'failed-test': { patch: [{ op: 'test', path: '/metadata/name', value: 'other' }] },
-  'wrong-type': set('/metadata/labels', 'text'),
-  'wrong-value-type': set('/metadata/labels', { count: 1 }),
-  'invalid-label': set('/metadata/labels', { 'not a key': 'x' }),
-  'unknown-field': set('/unknown', 1),
-  'other-kind': set('/kind', 'Secret'),
-  'unknown-kind': set('/kind', 'Nothing'),
+  'wrong-type': setField('/metadata/labels', 'text'),
+  'wrong-value-type': setField('/metadata/labels', { count: 1 }),
+  'invalid-label': setField('/metadata/labels', { 'not a key': 'x' }),
+  'unknown-field': setField('/unknown', 1),
+  'other-kind': setField('/kind', 'Secret'),
+  'unknown-kind': setField('/kind', 'Nothing'),
   'no-kind': { patch: [{ op: 'remove', path: '/kind' }] },
-  'other-version': set('/apiVersion', 'v2'),
-  'other-name': set('/metadata/name', 'other'),
-  'other-namespace': set('/metadata/namespace', 'default'),
+  'other-version': setField('/apiVersion', 'v2'),
+  'other-name': setField('/metadata/name', 'other'),
+  'other-namespace': setField('/metadata/namespace', 'default'),
   'no-namespace': { patch: [{ op: 'remove', path: '/metadata/namespace' }] },
   'no-metadata': { patch: [{ op: 'remove', path: '/metadata' }] },
   'list-document': { patch: [{ op: 'replace', path: '', value: [] }] },
-  'invalid-managed-fields': set('/metadata/managedFields', [{ manager: 'x', operation: 'Other' }]),
-  'denied-with-patch': { allowed: false, patch: [label], warnings: ['a warning'] },
+  'invalid-managed-fields': setField('/metadata/managedFields', [{ manager: 'x', operation: 'Other' }]),
+  'denied-with-patch': { allowed: false, patch: [addLabel], warnings: ['a warning'] },
   'denied-with-causes': {
     allowed: false,
     status: {

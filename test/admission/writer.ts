@@ -57,7 +57,8 @@ export class Writer {
     if (object.kind === 'CustomResourceDefinition')
       this.#resources = [...this.#resources, ...customResources([object])]
     const location = locateObject(object, this.#resources)
-    if (location === null) throw new Error(`the API server does not serve ${object.apiVersion} ${object.kind}`)
+    if (location === null)
+      throw new Error(`the API server does not serve ${object.apiVersion} ${object.kind}`)
     const { name, ...collection } = location
     const write = async (): Promise<ApiServerResponse> => {
       const created = await this.#server.call('POST', toApiPath(collection), { body: object })

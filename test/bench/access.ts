@@ -20,8 +20,8 @@ export async function benchAccess(): Promise<void> {
     report(`access.model.${count}`, performance.now() - start, 'ms')
     const times = Array.from({ length: 20 }, () => {
       const startedAt = performance.now()
-      const found = model.whoCan(accessRequest('get', 'secrets'), true).length
-      if (found !== count / 4 + 1) throw new Error(`Found ${found} subjects.`)
+      const subjectCount = model.whoCan(accessRequest('get', 'secrets'), true).length
+      if (subjectCount !== count / 4 + 1) throw new Error(`Found ${subjectCount} subjects.`)
       return performance.now() - startedAt
     })
     report(`access.whoCan.${count}`, percentile(times, 0.5), 'ms', '50')
@@ -31,7 +31,7 @@ export async function benchAccess(): Promise<void> {
 }
 
 /** The median of five runs, in milliseconds. */
-function median(run: () => void): number {
+function measureMedian(run: () => void): number {
   const times = Array.from({ length: 5 }, () => {
     const startedAt = performance.now()
     run()
@@ -42,19 +42,19 @@ function median(run: () => void): number {
 
 function benchImpact(count: number): void {
   const { stored, change, self } = roleEdit(count)
-  const time = median(() => {
-    const found = computeAccessEffects(stored, [change], self).effects.at(-1)?.count
-    if (found !== count + 1) throw new Error(`${found} subjects gained permissions.`)
+  const time = measureMedian(() => {
+    const subjectCount = computeAccessEffects(stored, [change], self).effects.at(-1)?.count
+    if (subjectCount !== count + 1) throw new Error(`${subjectCount} subjects gained permissions.`)
   })
   report(`access.impact.${count}`, time, 'ms')
 }
 
 function benchEscalation(count: number): void {
-  const { objects, uses } = escalationCluster(count)
+  const { objects, usages } = escalationCluster(count)
   const model = new AccessModel(objects)
-  const time = median(() => {
-    const found = findEscalationPaths(model, uses).length
-    if (found !== (count / 5) * 3 + 1) throw new Error(`Found ${found} paths.`)
+  const time = measureMedian(() => {
+    const pathCount = findEscalationPaths(model, usages).length
+    if (pathCount !== (count / 5) * 3 + 1) throw new Error(`Found ${pathCount} paths.`)
   })
   report(`access.escalation.${count}`, time, 'ms')
 }

@@ -31,14 +31,14 @@ const customRules = (verbs: readonly string[]): readonly object[] =>
 export function roleEdit(count: number) {
   const before = clusterRole('team', customRules([...readVerbs, 'delete']))
   const after = clusterRole('team', customRules([...readVerbs, 'patch']))
-  const me = userSubject('me')
+  const currentUser = userSubject('me')
   const bindings = range(count).map(index =>
     binding(`team-${index}`, 'team', 'team', [
       userSubject(`user-${index}`),
-      ...(index % 10 === 0 ? [me] : []),
+      ...(index % 10 === 0 ? [currentUser] : []),
     ]),
   )
-  return { stored: [before, ...bindings], change: { before, after }, self: identityOfSubject(me) }
+  return { stored: [before, ...bindings], change: { before, after }, self: identityOfSubject(currentUser) }
 }
 
 /**
@@ -71,5 +71,5 @@ export function escalationCluster(count: number) {
   const pods = namespaces.flatMap(namespace =>
     range(5).map(index => ({ namespace, name: `operator-${index}`, serviceAccount: 'operator' })),
   )
-  return { objects: [...roles, ...bindings], uses: { pods, tokens: [] } }
+  return { objects: [...roles, ...bindings], usages: { pods, tokens: [] } }
 }

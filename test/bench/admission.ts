@@ -3,11 +3,11 @@ import { buildWebhookInventory } from '#shared/admission/inventory/webhookInvent
 import type { KubeObject } from '#shared/kube/index.ts'
 import { reportSpread } from './figures.ts'
 
-const group = 'admissionregistration.k8s.io/v1'
+const apiVersion = 'admissionregistration.k8s.io/v1'
 const generate = <T>(count: number, make: (index: number) => T): T[] =>
   Array.from({ length: count }, (_, index) => make(index))
-const loaded = (items: readonly KubeObject[]) => ({ state: 'known', items, staleSince: null }) as const
-const namespaces = loaded(
+const loadedList = (items: readonly KubeObject[]) => ({ state: 'known', items, staleSince: null }) as const
+const namespaces = loadedList(
   generate(200, index => ({
     apiVersion: 'v1',
     kind: 'Namespace',
@@ -38,7 +38,7 @@ const rule = (index: number) => ({
   resources: index % 5 === 0 ? ['*'] : [`things${index % 50}`, `things${(index + 1) % 50}`],
 })
 const configuration = (kind: string, name: string, count: number): KubeObject => ({
-  apiVersion: group,
+  apiVersion,
   kind,
   metadata: { name },
   webhooks: generate(count, index => ({
@@ -55,44 +55,46 @@ const configuration = (kind: string, name: string, count: number): KubeObject =>
 export function benchAdmission(): Promise<void> {
   const snapshot = {
     configurations: {
-      mutating: loaded(generate(10, index => configuration('MutatingWebhookConfiguration', `m${index}`, 10))),
-      validating: loaded(
+      mutating: loadedList(
+        generate(10, index => configuration('MutatingWebhookConfiguration', `m${index}`, 10)),
+      ),
+      validating: loadedList(
         generate(10, index => configuration('ValidatingWebhookConfiguration', `v${index}`, 10)),
       ),
     },
     namespaces,
     served,
-    services: () => loaded([]),
-    slices: () => loaded([]),
-    decode: () => ({ certificates: [], rejected: 0, failure: 'notPem' }) as const,
+    services: () => loadedList([]),
+    slices: () => loadedList([]),
+    decode: () => ({ certificates: [], invalidCount: 0, failure: 'notPem' }) as const,
     now: 0,
   }
   const policies = {
     policies: {
-      validating: loaded(
+      validating: loadedList(
         generate(50, index => ({
-          apiVersion: group,
+          apiVersion,
           kind: 'ValidatingAdmissionPolicy',
           metadata: { name: `p${index}` },
           spec: { matchConstraints: { namespaceSelector: selector(index), resourceRules: [rule(index)] } },
         })),
       ),
-      mutating: loaded([]),
+      mutating: loadedList([]),
     },
     bindings: {
-      validating: loaded(
+      validating: loadedList(
         generate(100, index => ({
-          apiVersion: group,
+          apiVersion,
           kind: 'ValidatingAdmissionPolicyBinding',
           metadata: { name: `b${index}` },
           spec: { policyName: `p${index % 50}`, matchResources: { namespaceSelector: selector(index + 1) } },
         })),
       ),
-      mutating: loaded([]),
+      mutating: loadedList([]),
     },
     namespaces,
     served,
-    parameters: () => loaded([]),
+    parameters: () => loadedList([]),
   }
   reportSpread(
     'admission.webhooks',

@@ -3,15 +3,15 @@ import { createObject, ownedPodRef, type SeedObject } from './objects.ts'
 
 const { namespace } = ownedPodRef
 const replicas = 12
-const perApplication = replicas + 8
-const since = '2026-01-01T00:00:00Z'
+const objectsPerApplication = replicas + 8
+const startTime = '2026-01-01T00:00:00Z'
 
 /** About `count` objects in one namespace, twenty for each Helm release. Every twentieth release has a crashing Pod. */
 export function applicationObjects(count: number): readonly SeedObject[] {
   if (count === 0) return []
   const objects = [
     createObject('v1', 'Namespace', '', namespace, null),
-    ...Array.from({ length: count / perApplication }, (_, index) =>
+    ...Array.from({ length: count / objectsPerApplication }, (_, index) =>
       application(index === 0 ? 'everything' : `service-${index}`, index % 20 === 0),
     ).flat(),
   ]
@@ -27,7 +27,7 @@ export function applicationObjects(count: number): readonly SeedObject[] {
 function application(name: string, isFailing: boolean): readonly KubeObject[] {
   const selector = { 'app.kubernetes.io/name': name, 'app.kubernetes.io/instance': name }
   const labels = { ...selector, 'app.kubernetes.io/version': '1.4.2', 'app.kubernetes.io/managed-by': 'Helm' }
-  const make = (
+  const createReleaseObject = (
     apiVersion: string,
     kind: string,
     suffix: string,
@@ -47,12 +47,17 @@ function application(name: string, isFailing: boolean): readonly KubeObject[] {
     },
     status: { replicas: desired, readyReplicas: ready, updatedReplicas: desired, availableReplicas: ready },
   })
-  const current = workload(replicas, replicas - Number(isFailing))
-  const deployment = make('apps/v1', 'Deployment', '', null, current)
-  const set = make('apps/v1', 'ReplicaSet', '-new', deployment, current)
-  const service = make('v1', 'Service', '', null, { spec: { selector, ports: [{ port: 80 }] } })
+  const currentWorkload = workload(replicas, replicas - Number(isFailing))
+  const deployment = createReleaseObject('apps/v1', 'Deployment', '', null, currentWorkload)
+  const replicaSet = createReleaseObject('apps/v1', 'ReplicaSet', '-new', deployment, currentWorkload)
+  const service = createReleaseObject('v1', 'Service', '', null, {
+    spec: { selector, ports: [{ port: 80 }] },
+  })
   const pods = Array.from({ length: replicas }, (_, index) =>
-    make('v1', 'Pod', `-${index}`, set, { spec, status: podStatus(isFailing && index === 0) }),
+    createReleaseObject('v1', 'Pod', `-${index}`, replicaSet, {
+      spec,
+      status: podStatus(isFailing && index === 0),
+    }),
   )
   const endpoints = pods.map((pod, index) => ({
     addresses: [`10.0.0.${index}`],
@@ -60,12 +65,15 @@ function application(name: string, isFailing: boolean): readonly KubeObject[] {
   }))
   return [
     deployment,
-    set,
-    make('apps/v1', 'ReplicaSet', '-old', deployment, workload(0, 0)),
+    replicaSet,
+    createReleaseObject('apps/v1', 'ReplicaSet', '-old', deployment, workload(0, 0)),
     service,
     ...pods,
-    make('discovery.k8s.io/v1', 'EndpointSlice', '-x', service, { addressType: 'IPv4', endpoints }),
-    ...['ConfigMap', 'Secret', 'ServiceAccount'].map(kind => make('v1', kind, '', null, {})),
+    createReleaseObject('discovery.k8s.io/v1', 'EndpointSlice', '-x', service, {
+      addressType: 'IPv4',
+      endpoints,
+    }),
+    ...['ConfigMap', 'Secret', 'ServiceAccount'].map(kind => createReleaseObject('v1', kind, '', null, {})),
   ]
 }
 
@@ -94,13 +102,15 @@ function podSpec(name: string): object {
 }
 
 function podStatus(isCrashing: boolean): object {
-  const state = isCrashing ? { waiting: { reason: 'CrashLoopBackOff' } } : { running: { startedAt: since } }
+  const state = isCrashing
+    ? { waiting: { reason: 'CrashLoopBackOff' } }
+    : { running: { startedAt: startTime } }
   return {
     phase: 'Running',
     conditions: ['Initialized', 'Ready', 'ContainersReady', 'PodScheduled'].map(type => ({
       type,
       status: isCrashing && type.endsWith('Ready') ? 'False' : 'True',
-      lastTransitionTime: since,
+      lastTransitionTime: startTime,
     })),
     containerStatuses: [{ name: 'app', ready: !isCrashing, restartCount: 0, state }],
   }

@@ -4,7 +4,7 @@ import type { AuditView, TraceView } from '#shared/ipc/index.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { pause } from './browser.ts'
 import { report, reportSpread } from './figures.ts'
-import { type MeasuredApp, startMeasured, withFolder } from './product.ts'
+import { type MeasuredApp, startMeasuredApp, withFolder } from './product.ts'
 
 const objectCount = 10_000
 const policyCount = 50
@@ -20,7 +20,7 @@ const objectMeta = (name: string, overrides: object = {}) => ({
   creationTimestamp: '2026-01-01T00:00:00Z',
   ...overrides,
 })
-const group = 'admissionregistration.k8s.io/v1'
+const apiVersion = 'admissionregistration.k8s.io/v1'
 
 /**
  * Measures tracing one object against 200 webhooks and 50 policies, and auditing 10,000 objects against 50
@@ -30,7 +30,7 @@ export function benchAudit(): Promise<void> {
   return withFolder(async folder => {
     const file = join(folder.path, 'cluster.json')
     await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: clusterItems() }))
-    const app = await startMeasured({})
+    const app = await startMeasuredApp({})
     try {
       const client = await connectClient(app.url)
       const { context } = await client.call('snapshots.add', { paths: [file] })
@@ -83,7 +83,7 @@ async function measureTrace(client: Client, context: string, app: MeasuredApp): 
     roundTripTimes.push(performance.now() - start)
     if (view.state === 'traced') computeTimes.push(view.durationMs)
   }
-  const { longestTask } = await app.loop()
+  const { longestTask } = await app.loopStats()
   stream.close()
   reportSpread('trace.200x50.computed', computeTimes, '50')
   reportSpread('trace.200x50.asked-to-shown', roundTripTimes)
@@ -94,7 +94,7 @@ async function measureAudit(client: Client, context: string, app: MeasuredApp): 
   await app.watchLoop()
   const stream = client.open('admission.audit', { context })
   const view = await stream.until(hasEnded, timeoutMs)
-  const { longestTask } = await app.loop()
+  const { longestTask } = await app.loopStats()
   stream.close()
   if (view.state !== 'done') throw new Error(`the audit is ${view.state}: ${view.error?.message ?? ''}`)
   report('audit.10000x50', view.durationMs / 1000, 's', '30')
@@ -129,7 +129,7 @@ function clusterItems(): readonly object[] {
     ...generate(objectCount, index => deployment(index, index % 7)),
     ...generate(policyCount, policy),
     ...generate(policyCount, index => ({
-      apiVersion: group,
+      apiVersion,
       kind: 'ValidatingAdmissionPolicyBinding',
       metadata: objectMeta(`b${index}`),
       spec: { policyName: `p${index}`, validationActions: ['Deny'] },
@@ -177,7 +177,7 @@ const expressions = [
 
 function policy(index: number): object {
   return {
-    apiVersion: group,
+    apiVersion,
     kind: 'ValidatingAdmissionPolicy',
     metadata: objectMeta(`p${index}`),
     spec: {
@@ -196,9 +196,9 @@ function policy(index: number): object {
         ],
       },
       variables: [{ name: 'names', expression: 'object.spec.template.spec.containers.map(c, c.name)' }],
-      validations: [0, 1, 2].map(next => ({
-        expression: expressions[(index + next) % expressions.length],
-        message: `rule ${(index + next) % expressions.length}`,
+      validations: [0, 1, 2].map(offset => ({
+        expression: expressions[(index + offset) % expressions.length],
+        message: `rule ${(index + offset) % expressions.length}`,
       })),
     },
   }
@@ -206,7 +206,7 @@ function policy(index: number): object {
 
 function configuration(kind: string, name: string): object {
   return {
-    apiVersion: group,
+    apiVersion,
     kind,
     metadata: objectMeta(name),
     webhooks: generate(webhookCount / 20, index => ({

@@ -77,15 +77,15 @@ function instrumentPage(): void {
     },
     true,
   )
-  let last = 0
-  const frame = (now: number): void => {
+  let lastFrameTime = 0
+  const onFrame = (now: number): void => {
     if (bench.framesOn) {
-      if (last > 0) bench.frames.push(now - last)
-      last = now
-    } else last = 0
-    requestAnimationFrame(frame)
+      if (lastFrameTime > 0) bench.frames.push(now - lastFrameTime)
+      lastFrameTime = now
+    } else lastFrameTime = 0
+    requestAnimationFrame(onFrame)
   }
-  addEventListener('bench-frames', () => requestAnimationFrame(frame), { once: true })
+  addEventListener('bench-frames', () => requestAnimationFrame(onFrame), { once: true })
 }
 
 /**
@@ -97,18 +97,18 @@ export function waitForRows(page: Page, label: string, count: number | null): Pr
     ([name, expected]) =>
       window.bench.painted(() => {
         const labelSelector = name === '' ? '' : `[aria-label="${name}"]`
-        const views = document.querySelectorAll(`[data-view-active] [role="grid"]${labelSelector}`)
-        return [...views].some(grid => {
+        const grids = document.querySelectorAll(`[data-view-active] [role="grid"]${labelSelector}`)
+        return [...grids].some(grid => {
           const rows = Number(grid.getAttribute('aria-rowcount')) - 1
-          const first = grid.querySelector('[role="row"][aria-rowindex="2"] [role="gridcell"]')
-          return (first?.textContent ?? '') !== '' && (expected === null || rows === expected)
+          const firstCell = grid.querySelector('[role="row"][aria-rowindex="2"] [role="gridcell"]')
+          return (firstCell?.textContent ?? '') !== '' && (expected === null || rows === expected)
         })
       }),
     [label, count] as const,
   )
 }
 
-export function lastInput(page: Page): Promise<number> {
+export function getLastInputTime(page: Page): Promise<number> {
   return page.evaluate(() => window.bench.lastInput)
 }
 
@@ -131,7 +131,7 @@ export function kindLink(page: Page, title: string) {
 }
 
 /** Returns the page's heap size in bytes after garbage collection. */
-export async function pageHeap(page: Page): Promise<number> {
+export async function measurePageHeap(page: Page): Promise<number> {
   const session: CDPSession = await page.context().newCDPSession(page)
   await session.send('HeapProfiler.collectGarbage')
   await session.send('HeapProfiler.collectGarbage')

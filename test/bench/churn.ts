@@ -1,7 +1,7 @@
 import type { Browser, Page } from '@playwright/test'
-import { launchBrowser, openPage, pageHeap, pause, pressKeys, showPods } from './browser.ts'
+import { launchBrowser, measurePageHeap, openPage, pause, pressKeys, showPods } from './browser.ts'
 import { report, reportSpread } from './figures.ts'
-import { type Folder, startFakeCluster, startMeasured, withFolder } from './product.ts'
+import { type Folder, startFakeCluster, startMeasuredApp, withFolder } from './product.ts'
 
 const changesPerSecond = 1000
 const sizes = [1000, 10_000] as const
@@ -23,7 +23,7 @@ async function measureSizes(folder: Folder, seconds: number): Promise<void> {
 async function measure(browser: Browser, folder: Folder, count: number, seconds: number): Promise<void> {
   const cluster = await startFakeCluster(count, changesPerSecond)
   const kubeconfig = await folder.kubeconfig(`churn-${count}`, [{ name: 'crowd', server: cluster.server }])
-  const app = await startMeasured({ kubeconfig })
+  const app = await startMeasuredApp({ kubeconfig })
   const page = await openPage(browser)
   try {
     await showPods(page, app.url, kubeconfig, count)
@@ -35,7 +35,7 @@ async function measure(browser: Browser, folder: Folder, count: number, seconds:
     })
     await app.watchLoop()
     await pressKeys(page, seconds)
-    const loop = await app.loop()
+    const loop = await app.loopStats()
     const { keys, longTasks } = await page.evaluate(() => window.bench)
     const id = `churn.${count}`
     report(`${id}.changes-shown`, await readChangeRate(page), 'a second')
@@ -46,7 +46,7 @@ async function measure(browser: Browser, folder: Folder, count: number, seconds:
     report(`${id}.main.longest-task`, loop.longestTask, 'ms')
     report(`${id}.main.delays-over-20`, loop.delays, 'delays')
     report(`${id}.main.processor`, loop.cpu * 100, '%', '60')
-    report(`${id}.renderer.heap`, (await pageHeap(page)) / 1024 / 1024, 'MiB')
+    report(`${id}.renderer.heap`, (await measurePageHeap(page)) / 1024 / 1024, 'MiB')
   } finally {
     await page.context().close()
     await app.stop()

@@ -7,7 +7,7 @@ import { percentile, report, reportSpread } from './figures.ts'
 import { type Folder, withFolder } from './product.ts'
 
 const runs = 5
-const perFile = 25
+const contextsPerFile = 25
 
 /**
  * Measures listing contexts from many kubeconfigs, and checks that doing so opens no connections and runs no
@@ -18,9 +18,9 @@ export function benchContexts(): Promise<void> {
 }
 
 async function listContexts(folder: Folder): Promise<void> {
-  let connections = 0
+  let connectionCount = 0
   const listener = createServer(socket => {
-    connections += 1
+    connectionCount += 1
     socket.destroy()
   })
   await new Promise<void>(resolve => listener.listen(0, '127.0.0.1', resolve))
@@ -31,8 +31,8 @@ async function listContexts(folder: Folder): Promise<void> {
   await writeFile(plugin, `#!/bin/sh\necho run >> ${markerFile}\nexit 1\n`)
   await chmod(plugin, 0o755)
   const medians: number[] = []
-  for (const files of [2, 20]) {
-    const kubeconfig = await writeFiles(folder, files, port, plugin)
+  for (const fileCount of [2, 20]) {
+    const kubeconfig = await writeKubeconfigs(folder, fileCount, port, plugin)
     const listTimes: number[] = []
     const startupTimes: number[] = []
     for (let run = 0; run < runs; run++) {
@@ -44,34 +44,43 @@ async function listContexts(folder: Folder): Promise<void> {
         .open('contexts.list', {})
         .until(
           ({ contexts }) =>
-            contexts.filter(({ origin }) => origin === 'kubeconfig').length === files * perFile,
+            contexts.filter(({ origin }) => origin === 'kubeconfig').length === fileCount * contextsPerFile,
         )
       listTimes.push(performance.now() - connectedAt)
       startupTimes.push(performance.now() - start)
       client.close()
       await app.stop()
     }
-    reportSpread(`contexts.${files * perFile}.listed`, listTimes, files === 20 ? '200' : 'report')
-    reportSpread(`contexts.${files * perFile}.start-to-listed`, startupTimes)
+    reportSpread(
+      `contexts.${fileCount * contextsPerFile}.listed`,
+      listTimes,
+      fileCount === 20 ? '200' : 'report',
+    )
+    reportSpread(`contexts.${fileCount * contextsPerFile}.start-to-listed`, startupTimes)
     medians.push(percentile(startupTimes, 0.5))
   }
   // Kubeconfigs are read during startup, so report the added startup cost of 450 contexts.
   report('contexts.500.reading', Math.max(0, (medians[1] ?? 0) - (medians[0] ?? 0)), 'ms', '200')
-  report('contexts.unopened.connections', connections, 'connections', '0')
-  const pluginRuns = await readFile(markerFile, 'utf8').catch(() => '')
-  report('contexts.unopened.plugin-runs', pluginRuns.split('\n').length - 1, 'runs', '0')
+  report('contexts.unopened.connections', connectionCount, 'connections', '0')
+  const pluginLog = await readFile(markerFile, 'utf8').catch(() => '')
+  report('contexts.unopened.plugin-runs', pluginLog.split('\n').length - 1, 'runs', '0')
   listener.close()
 }
 
-async function writeFiles(folder: Folder, files: number, port: number, plugin: string): Promise<string> {
+async function writeKubeconfigs(
+  folder: Folder,
+  fileCount: number,
+  port: number,
+  plugin: string,
+): Promise<string> {
   const paths: string[] = []
-  for (let file = 0; file < files; file++) {
-    const contexts = Array.from({ length: perFile }, (_, index) => ({
+  for (let file = 0; file < fileCount; file++) {
+    const contexts = Array.from({ length: contextsPerFile }, (_, index) => ({
       name: `cluster-${file}-${index}`,
       server: `https://127.0.0.1:${port}/${file}/${index}`,
       plugin,
     }))
-    paths.push(await folder.kubeconfig(`${files}-${file}`, contexts))
+    paths.push(await folder.kubeconfig(`${fileCount}-${file}`, contexts))
   }
   return paths.join(':')
 }

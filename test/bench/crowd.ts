@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http'
-import { connect, createServer as createForwarder, type Server, type Socket } from 'node:net'
+import { connect, createServer as createTcpServer, type Server, type Socket } from 'node:net'
 import { createInterface } from 'node:readline'
 import { parseArgs } from 'node:util'
 import { parse } from 'yaml'
@@ -34,7 +34,7 @@ const { values } = parseArgs({
     definition: { type: 'string', default: '' },
   },
 })
-const pods = { group: '', resource: 'pods' }
+const podResource = { group: '', resource: 'pods' }
 let activeStore: SnapshotStore | null = null
 const bench = await startBench({
   pods: Number(values.pods),
@@ -47,7 +47,7 @@ const bench = await startBench({
     ]
     if (values.admission === '1') seedObjects.push(...admissionObjects())
     for (const { resource, object } of seedObjects) store.load(resource, object)
-    const podsWithMetrics = values.metrics === '1' ? store.collection(pods).list() : []
+    const podsWithMetrics = values.metrics === '1' ? store.collection(podResource).list() : []
     for (const { resource, object } of podMetrics(podsWithMetrics)) store.load(resource, object)
     if (values.definition !== '')
       store.load(
@@ -57,8 +57,8 @@ const bench = await startBench({
   },
 })
 const sockets = new Set<Socket>()
-const kinds = Number(values.kinds)
-const proxy: Server = kinds > 0 ? createDiscoveryProxy() : createTcpProxy()
+const extraKindCount = Number(values.kinds)
+const proxy: Server = extraKindCount > 0 ? createDiscoveryProxy() : createTcpProxy()
 proxy.listen(0, '127.0.0.1', () => {
   const address = proxy.address()
   if (typeof address !== 'object' || address === null) throw new Error('the proxy is not listening on a port')
@@ -77,7 +77,7 @@ process.stdin.on('end', () => {
 })
 
 function createTcpProxy(): Server {
-  return createForwarder(client => {
+  return createTcpServer(client => {
     const server = connect(bench.socketPath)
     for (const [from, to] of [
       [client, server],
@@ -116,7 +116,7 @@ function forwardRequest(incoming: IncomingMessage, outgoing: ServerResponse): vo
     response.on('data', (chunk: Buffer) => chunks.push(chunk))
     response.on('end', () => {
       const list = JSON.parse(Buffer.concat(chunks).toString()) as { items?: unknown[]; groups?: unknown[] }
-      list.items?.push(...createDiscoveryGroups(kinds))
+      list.items?.push(...createDiscoveryGroups(extraKindCount))
       const { 'content-length': _length, ...rest } = response.headers
       outgoing.writeHead(200, rest)
       outgoing.end(JSON.stringify(list))

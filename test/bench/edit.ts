@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { startCluster } from '../cluster/harness/index.ts'
 import { startApp } from '../e2e/app.ts'
-import { lastInput, launchBrowser, openContext, openPage, pause } from './browser.ts'
+import { getLastInputTime, launchBrowser, openContext, openPage, pause } from './browser.ts'
 import { largeCrdPath } from './corpus.ts'
 import { reportSpread } from './figures.ts'
 
@@ -89,5 +89,5 @@ async function timeKeyPress(page: Page, key: string, expectedSelector: string): 
     `[data-view-active] ${expectedSelector}`,
   )
   await page.keyboard.press(key)
-  return (await painted) - (await lastInput(page))
+  return (await painted) - (await getLastInputTime(page))
 }

@@ -21,9 +21,9 @@ export function getFigures(): readonly Figure[] {
 
 /** Replaces the figures of repeated runs with their medians. */
 export function reportMedians(): void {
-  for (const [id, all] of Map.groupBy(figures.splice(0), figure => figure.id)) {
-    const values = all.map(({ value }) => value)
-    report(id, percentile(values, 0.5), all[0]?.unit ?? '', all[0]?.must)
+  for (const [id, runs] of Map.groupBy(figures.splice(0), figure => figure.id)) {
+    const values = runs.map(({ value }) => value)
+    report(id, percentile(values, 0.5), runs[0]?.unit ?? '', runs[0]?.must)
   }
 }
 
@@ -40,9 +40,9 @@ export function reportSpread(
   id: string,
   values: readonly number[],
   must = 'report',
-  bounded: 'p50' | 'p95' = 'p50',
+  limitedPercentile: 'p50' | 'p95' = 'p50',
 ): void {
-  report(`${id}.p50`, percentile(values, 0.5), 'ms', bounded === 'p50' ? must : 'report')
-  report(`${id}.p95`, percentile(values, 0.95), 'ms', bounded === 'p95' ? must : 'report')
+  report(`${id}.p50`, percentile(values, 0.5), 'ms', limitedPercentile === 'p50' ? must : 'report')
+  report(`${id}.p95`, percentile(values, 0.95), 'ms', limitedPercentile === 'p95' ? must : 'report')
   report(`${id}.p99`, percentile(values, 0.99), 'ms')
 }

@@ -2,8 +2,8 @@ import { connectClient } from '../client/index.ts'
 import { isLive, tableViewParams } from '../live/runningApp.ts'
 import { pause } from './browser.ts'
 import { report } from './figures.ts'
-import { readCpuSeconds, residentBytes } from './process.ts'
-import { type Folder, startFakeCluster, startMeasured, withFolder } from './product.ts'
+import { readCpuSeconds, readResidentBytes } from './process.ts'
+import { type Folder, startFakeCluster, startMeasuredApp, withFolder } from './product.ts'
 
 const kinds = [
   { group: '', version: 'v1', resource: 'pods' },
@@ -20,34 +20,45 @@ export async function benchIdle(): Promise<void> {
   for (const contexts of [5, 20]) await measure(contexts)
 }
 
-function measure(count: number): Promise<void> {
-  return withFolder(folder => measureIn(folder, count))
+function measure(contextCount: number): Promise<void> {
+  return withFolder(folder => measureIdleUsage(folder, contextCount))
 }
 
-async function measureIn(folder: Folder, count: number): Promise<void> {
+async function measureIdleUsage(folder: Folder, contextCount: number): Promise<void> {
   const cluster = await startFakeCluster(1000)
-  const entries = Array.from({ length: count }, (_, index) => ({
+  const entries = Array.from({ length: contextCount }, (_, index) => ({
     name: `context-${index}`,
     server: cluster.server,
   }))
   const kubeconfig = await folder.kubeconfig('idle', entries)
-  const app = await startMeasured({ kubeconfig })
+  const app = await startMeasuredApp({ kubeconfig })
   try {
     const client = await connectClient(app.url)
-    const list = await client.open('contexts.list', {}).until(({ contexts }) => contexts.length > count)
-    const opened = list.contexts.filter(({ origin }) => origin === 'kubeconfig')
-    for (const { id } of opened) await client.call('contexts.open', { context: id })
-    for (const { id } of opened)
+    const list = await client
+      .open('contexts.list', {})
+      .until(({ contexts }) => contexts.length > contextCount)
+    const benchContexts = list.contexts.filter(({ origin }) => origin === 'kubeconfig')
+    for (const { id } of benchContexts) await client.call('contexts.open', { context: id })
+    for (const { id } of benchContexts)
       for (const kind of kinds)
         await client.open('tables.view', tableViewParams(id, kind, { count: 120 })).until(isLive)
     await pause(settleMs)
     const before = (await readCpuSeconds(app.pid)) ?? Number.NaN
     const start = performance.now()
     await pause(measureMs)
-    const used = ((await readCpuSeconds(app.pid)) ?? Number.NaN) - before
-    const cpuFraction = used / ((performance.now() - start) / 1000)
-    report(`idle.${count}-contexts.processor`, cpuFraction * 100, '%', count === 20 ? '2' : 'report')
-    report(`idle.${count}-contexts.rss`, ((await residentBytes(app.pid)) ?? Number.NaN) / 1024 / 1024, 'MiB')
+    const cpuSeconds = ((await readCpuSeconds(app.pid)) ?? Number.NaN) - before
+    const cpuFraction = cpuSeconds / ((performance.now() - start) / 1000)
+    report(
+      `idle.${contextCount}-contexts.processor`,
+      cpuFraction * 100,
+      '%',
+      contextCount === 20 ? '2' : 'report',
+    )
+    report(
+      `idle.${contextCount}-contexts.rss`,
+      ((await readResidentBytes(app.pid)) ?? Number.NaN) / 1024 / 1024,
+      'MiB',
+    )
     client.close()
   } finally {
     await app.stop()

@@ -8,7 +8,7 @@ type Workload = (size: number) => unknown
 const esc = '\u001b'
 const sequences = [
   ...['\u0090', '\u0098', '\u009d', '\u009e', '\u009f', '\u009b'],
-  ...['P', ']', '[', '(', ''].map(second => esc + second),
+  ...['P', ']', '[', '(', ''].map(suffix => esc + suffix),
   ...['\u009dx\u0090', `\u009d${esc}`, '\u0090\u009c', `${esc}]\u009d\u0007`],
   ...['K', '1K', '31m', '1;2'].map(code => `${esc}[${code}`),
   ...['x\r', 'x\b', `x${esc}[1K`, `\bx${esc}[1K`, `x\b${esc}[K`, `x\r${esc}[2K`],

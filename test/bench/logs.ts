@@ -11,11 +11,11 @@ import {
 } from '../live/logsStream.ts'
 import { pause } from './browser.ts'
 import { report, reportSpread } from './figures.ts'
-import { type MeasuredApp, startMeasured } from './product.ts'
+import { type MeasuredApp, startMeasuredApp } from './product.ts'
 
-const rate = 50_000
+const linesPerSecond = 50_000
 const seconds = 20
-const megabyte = 2 ** 20
+const mebibyte = 2 ** 20
 /** A log session's buffer size. */
 const maxBufferedLines = 500_000
 
@@ -23,7 +23,7 @@ const maxBufferedLines = 500_000
 export async function benchLogs(): Promise<void> {
   const cluster = await startCluster()
   try {
-    const app = await startMeasured({ kubeconfig: cluster.kubeconfig })
+    const app = await startMeasuredApp({ kubeconfig: cluster.kubeconfig })
     try {
       const client = await connectClient(app.url)
       const list = await client
@@ -31,12 +31,12 @@ export async function benchLogs(): Promise<void> {
         .until(({ contexts }) => contexts.some(({ origin }) => origin === 'kubeconfig'))
       const context = list.contexts.find(({ origin }) => origin === 'kubeconfig')?.id ?? ''
       await client.call('contexts.open', { context })
-      const idle = await app.memory()
+      const idleMemory = await app.memory()
       await createPod(cluster, 'flood', {
-        containers: [{ name: 'app', command: counterCommand(rate * seconds, rate, 60) }],
+        containers: [{ name: 'app', command: counterCommand(linesPerSecond * seconds, linesPerSecond, 60) }],
       })
       const session = openLog(client, context, objectTarget('pods', 'flood'), {}, tailView(100))
-      await measureFlood(app, session, idle.live)
+      await measureFlood(app, session, idleMemory.live)
       await measureFilters(app, session)
       session.stream.close()
       client.close()
@@ -48,13 +48,14 @@ export async function benchLogs(): Promise<void> {
   }
 }
 
-async function measureFlood(app: MeasuredApp, { stream }: LogSubscription, idle: number): Promise<void> {
-  await stream.until(frame => frame.buffered > 0)
+async function measureFlood(app: MeasuredApp, { stream }: LogSubscription, idleBytes: number): Promise<void> {
+  await stream.until(frame => frame.bufferedCount > 0)
   await app.watchLoop()
   const start = performance.now()
-  const initialLines = stream.value?.sources[0]?.lines ?? 0
+  const initialLines = stream.value?.sources[0]?.lineCount ?? 0
   const scrollTimes: number[] = []
-  const isDone = (frame: PodLogFrame | null): boolean => (frame?.sources[0]?.lines ?? 0) >= rate * seconds
+  const isDone = (frame: PodLogFrame | null): boolean =>
+    (frame?.sources[0]?.lineCount ?? 0) >= linesPerSecond * seconds
   for (let step = 0; !isDone(stream.value); step++) {
     const count = 60 + (step % 30)
     const requestedAt = performance.now()
@@ -64,14 +65,14 @@ async function measureFlood(app: MeasuredApp, { stream }: LogSubscription, idle:
     await pause(100)
   }
   const elapsedSeconds = (performance.now() - start) / 1000
-  const loop = await app.loop()
+  const loop = await app.loopStats()
   const memory = await app.memory()
   const frame = stream.value
-  const lost = rate * seconds - (frame?.buffered ?? 0) - (frame?.dropped ?? 0)
-  report('logs.flood.rate', (rate * seconds - initialLines) / elapsedSeconds, 'lines/s')
-  report('logs.flood.unaccounted', lost, 'lines', '0')
-  report('logs.flood.store', (frame?.bytes ?? 0) / megabyte, 'MiB', '64')
-  report('logs.flood.living', (memory.live - idle) / megabyte, 'MiB', '100')
+  const lostLineCount = linesPerSecond * seconds - (frame?.bufferedCount ?? 0) - (frame?.droppedCount ?? 0)
+  report('logs.flood.rate', (linesPerSecond * seconds - initialLines) / elapsedSeconds, 'lines/s')
+  report('logs.flood.unaccounted', lostLineCount, 'lines', '0')
+  report('logs.flood.store', (frame?.bytes ?? 0) / mebibyte, 'MiB', '64')
+  report('logs.flood.living', (memory.live - idleBytes) / mebibyte, 'MiB', '100')
   reportSpread('logs.flood.scroll', scrollTimes, '50', 'p95')
   report('logs.flood.longest', loop.longestTask, 'ms', '20')
   report('logs.flood.tasks', loop.tasks, 'over 20 ms', '0')
@@ -79,8 +80,9 @@ async function measureFlood(app: MeasuredApp, { stream }: LogSubscription, idle:
 }
 
 async function measureFilters(app: MeasuredApp, { stream }: LogSubscription): Promise<void> {
-  const lines = (await stream.until(frame => frame.buffered > 0 && frame.pending === undefined)).buffered
-  report('logs.filter.lines', lines, 'lines')
+  const lineCount = (await stream.until(frame => frame.bufferedCount > 0 && frame.pending === undefined))
+    .bufferedCount
+  report('logs.filter.lines', lineCount, 'lines')
   const filters: Readonly<Record<string, Partial<LogFilter>>> = {
     text: { text: '77777' },
     cased: { text: '77777', isCaseSensitive: true },
@@ -91,7 +93,7 @@ async function measureFilters(app: MeasuredApp, { stream }: LogSubscription): Pr
   }
   for (const [name, filter] of Object.entries(filters)) {
     stream.update({ view: tailView(100) })
-    await stream.until(({ total, entries }) => total >= lines && entries.length === 100)
+    await stream.until(({ total, entries }) => total >= lineCount && entries.length === 100)
     await app.watchLoop()
     const start = performance.now()
     stream.update({ view: tailView(100, filter) })
@@ -99,9 +101,9 @@ async function measureFilters(app: MeasuredApp, { stream }: LogSubscription): Pr
     await stream.until(({ entries, pending }) => entries.length < 100 && pending === undefined, 120_000)
     report(
       `logs.filter.${name}`,
-      (performance.now() - start) * (maxBufferedLines / lines),
+      (performance.now() - start) * (maxBufferedLines / lineCount),
       'ms for 500,000 lines',
     )
-    report(`logs.filter.${name}.longest`, (await app.loop()).longestTask, 'ms', '20')
+    report(`logs.filter.${name}.longest`, (await app.loopStats()).longestTask, 'ms', '20')
   }
 }

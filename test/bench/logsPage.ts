@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test'
 import { startCluster } from '../cluster/harness/index.ts'
 import { counterCommand, createPod } from '../live/logsStream.ts'
-import { launchBrowser, openContext, openPage, pageHeap, pause } from './browser.ts'
+import { launchBrowser, measurePageHeap, openContext, openPage, pause } from './browser.ts'
 import { percentile, report } from './figures.ts'
-import { startMeasured } from './product.ts'
+import { startMeasuredApp } from './product.ts'
 
-const rate = 50_000
+const linesPerSecond = 50_000
 const seconds = 40
 const inputSeconds = 15
 const keyIntervalMs = 100
@@ -13,11 +13,11 @@ const keyIntervalMs = 100
 /** Measures input latency in a log growing by 50,000 lines per second, tailing and scrolled back. */
 export async function benchLogsPage(): Promise<void> {
   const cluster = await startCluster()
-  const app = await startMeasured({ kubeconfig: cluster.kubeconfig })
+  const app = await startMeasuredApp({ kubeconfig: cluster.kubeconfig })
   const browser = await launchBrowser()
   try {
     await createPod(cluster, 'flood', {
-      containers: [{ name: 'app', command: counterCommand(rate * seconds, rate, 60) }],
+      containers: [{ name: 'app', command: counterCommand(linesPerSecond * seconds, linesPerSecond, 60) }],
     })
     const page = await openPage(browser)
     await page.goto(app.url)
@@ -50,14 +50,14 @@ async function measure(page: Page): Promise<void> {
   report('logs.page.input-p95', percentile(keys, 0.95), 'ms', '50')
   report('logs.page.long-tasks', longTasks.length, 'tasks', '0')
   report('logs.page.longest-task', Math.max(0, ...longTasks), 'ms')
-  report('logs.page.heap', (await pageHeap(page)) / 2 ** 20, 'MiB')
+  report('logs.page.heap', (await measurePageHeap(page)) / 2 ** 20, 'MiB')
 }
 
 /** Cycles through following, scrolling up, jumping to the end and pausing. */
 async function pressKeys(page: Page): Promise<void> {
   const keys = ['Shift', 'Shift', 'Shift', 'k', 'k', 'k', 'PageUp', 'j', 'G', 'Space', 'Space', 'Shift']
-  const end = Date.now() + inputSeconds * 1000
-  for (let index = 0; Date.now() < end; index++) {
+  const deadline = Date.now() + inputSeconds * 1000
+  for (let index = 0; Date.now() < deadline; index++) {
     await page.keyboard.press(keys[index % keys.length] ?? 'k')
     await pause(keyIntervalMs)
   }

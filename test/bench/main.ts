@@ -13,7 +13,7 @@ import {
   type Folder,
   type MeasuredApp,
   startFakeCluster,
-  startMeasured,
+  startMeasuredApp,
   withFolder,
 } from './product.ts'
 
@@ -25,7 +25,7 @@ const maxTaskMs = 20
 export function benchMain(): Promise<void> {
   return withFolder(async folder => {
     await measureList(folder)
-    await measureLarge(folder)
+    await measureLargeTable(folder)
     await measureKinds(folder)
     await measureContexts(folder)
     await measureObjects(folder)
@@ -41,7 +41,7 @@ interface BenchSession {
 
 async function measureList(folder: Folder): Promise<void> {
   await withFakeCluster(folder, 50_000, {}, async ({ app, client, context }) => {
-    await timed('list-50000', app, () =>
+    await measureBlocking('list-50000', app, () =>
       client
         .open('tables.view', tableViewParams(context, pods, { count: 120 }))
         .until(frame => isLive(frame) && frame.total === 50_000, 120_000),
@@ -49,31 +49,31 @@ async function measureList(folder: Folder): Promise<void> {
   })
 }
 
-async function measureLarge(folder: Folder): Promise<void> {
+async function measureLargeTable(folder: Folder): Promise<void> {
   const count = 100_000
   await withFakeCluster(folder, count, {}, async ({ app, client, context }) => {
     const params = tableViewParams(context, pods, { count: 120 })
     const view = client.open('tables.view', params)
-    const first = await view.until(frame => isLive(frame) && frame.total === count, 120_000)
-    await timed('sort-100000', app, async () => {
+    const firstFrame = await view.until(frame => isLive(frame) && frame.total === count, 120_000)
+    await measureBlocking('sort-100000', app, async () => {
       view.update({ sort: { column: 'Restarts', descending: true } })
       view.update({ sort: { column: 'IP', descending: true } })
-      await view.until(frame => frame.keys[0] !== first.keys[0], 60_000)
+      await view.until(frame => frame.keys[0] !== firstFrame.keys[0], 60_000)
     })
-    await timed('filter-100000', app, async () => {
+    await measureBlocking('filter-100000', app, async () => {
       for (const filter of ['w', 'we', 'web', 'web-1', 'web-19', 'web-199']) {
         view.update({ filter })
         await pause(80)
       }
-      await view.until(frame => frame.matching < count / 10, 60_000)
+      await view.until(frame => frame.matchCount < count / 10, 60_000)
     })
     const overview = client.open('overview.view', { context })
-    await timed('overview-100000', app, () =>
+    await measureBlocking('overview-100000', app, () =>
       overview.until(({ workloads }) => workloads.some(({ total }) => total === count), 120_000),
     )
     const { window: _window, ...copyParams } = params
     for (const format of ['names', 'csv'] as const)
-      await timed(`copy-100000-${format}`, app, () =>
+      await measureBlocking(`copy-100000-${format}`, app, () =>
         client.call('tables.copy', { ...copyParams, format, keys: [] }),
       )
   })
@@ -84,7 +84,7 @@ async function measureKinds(folder: Folder): Promise<void> {
   const cluster = await startFakeCluster(10, 0, { kinds: count })
   try {
     await withApp(folder, cluster, async ({ app, client, context }) => {
-      await timed('discovery-2000', app, async () => {
+      await measureBlocking('discovery-2000', app, async () => {
         await client.call('contexts.open', { context })
         await client
           .open('resources.discovery', { context })
@@ -106,14 +106,14 @@ async function measureContexts(folder: Folder): Promise<void> {
       server: `https://127.0.0.1:1/${index}`,
     })),
   )
-  const app = await startMeasured({ kubeconfig: file })
+  const app = await startMeasuredApp({ kubeconfig: file })
   const client = await connectClient(app.url)
   try {
     const list = client.open('contexts.list', {})
     await list.until(({ contexts }) => contexts.length > 0)
     const { readFile } = await import('node:fs/promises')
     const text = await readFile(largeFile)
-    await timed('kubeconfig-500', app, async () => {
+    await measureBlocking('kubeconfig-500', app, async () => {
       await writeFile(file, text)
       await list.until(({ contexts }) => contexts.length > 499, 30_000)
     })
@@ -128,19 +128,19 @@ async function measureObjects(folder: Folder): Promise<void> {
   const options = { owned: 2000, ...(existsSync(crdPath) && { definition: crdPath }) }
   await withFakeCluster(folder, 10, options, async ({ app, client, context, cluster }) => {
     if (options.definition !== undefined)
-      await timed('definition', app, async () => {
+      await measureBlocking('definition', app, async () => {
         const ref = { resource: crds, namespace: '', name: 'applicationsets.argoproj.io' }
         const watch = client.open('objects.watch', { context, ref })
         await watch.until(({ object }) => object !== null, 30_000)
       })
-    await timed('tree-2000', app, async () => {
+    await measureBlocking('tree-2000', app, async () => {
       const start = performance.now()
       const map = client.open('graph.map', {
         context,
         scope: { type: 'object', ref: rootDeploymentRef },
         options: mapOptions,
       })
-      await map.until(({ complete, objects }) => complete && objects >= 2000, 30_000)
+      await map.until(({ complete, objectCount }) => complete && objectCount >= 2000, 30_000)
       report('tree.2000.complete', performance.now() - start, 'ms', '1000')
       reportSpread('tree.2000.change', await timeChanges(cluster, map), '16')
     })
@@ -160,7 +160,7 @@ export async function withFakeCluster(
       await client.call('contexts.open', { context })
       await client
         .open('contexts.sessions', {})
-        .until(all => all.some(state => state.context === context && state.phase === 'ready'))
+        .until(sessions => sessions.some(state => state.context === context && state.phase === 'ready'))
       await run(session)
     })
   } finally {
@@ -174,7 +174,7 @@ async function withApp(
   run: (session: BenchSession) => Promise<void>,
 ): Promise<void> {
   const kubeconfig = await folder.kubeconfig('main', [{ name: 'crowd', server: cluster.server }])
-  const app = await startMeasured({ kubeconfig })
+  const app = await startMeasuredApp({ kubeconfig })
   const client = await connectClient(app.url)
   try {
     const list = await client.open('contexts.list', {}).until(({ contexts }) => contexts.length > 1)
@@ -188,13 +188,13 @@ async function withApp(
 }
 
 /** Reports the main process's longest event loop task during `run`. */
-async function timed(name: string, app: MeasuredApp, run: () => Promise<unknown>): Promise<void> {
+async function measureBlocking(name: string, app: MeasuredApp, run: () => Promise<unknown>): Promise<void> {
   await pause(300)
   await app.watchLoop()
   const start = performance.now()
   await run()
   const elapsedMs = performance.now() - start
-  const loop = await app.loop()
+  const loop = await app.loopStats()
   report(`main.${name}.longest-task`, loop.longestTask, 'ms', String(maxTaskMs))
   report(`main.${name}.tasks-over-20`, loop.tasks, 'tasks', '0')
   report(`main.${name}.time`, elapsedMs, 'ms')

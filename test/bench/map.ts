@@ -1,9 +1,17 @@
 import type { Page } from '@playwright/test'
 import type { ResourceMap } from '#shared/ipc/index.ts'
 import { mapOptions, startGatehouse } from '../live/runningApp.ts'
-import { kindLink, lastInput, launchBrowser, openContext, openPage, pageHeap, pause } from './browser.ts'
+import {
+  getLastInputTime,
+  kindLink,
+  launchBrowser,
+  measurePageHeap,
+  openContext,
+  openPage,
+  pause,
+} from './browser.ts'
 import { report, reportSpread } from './figures.ts'
-import { type FakeCluster, startFakeCluster, startMeasured, withFolder } from './product.ts'
+import { type FakeCluster, startFakeCluster, startMeasuredApp, withFolder } from './product.ts'
 
 const phases = Array.from({ length: 20 }, (_, index) => (index % 2 === 0 ? 'Failed' : 'Running'))
 const megabyte = 1_000_000
@@ -51,24 +59,29 @@ async function measureWindow(
   count: number,
   maxPaintMs: number,
 ): Promise<void> {
-  const app = await startMeasured({ kubeconfig })
+  const app = await startMeasuredApp({ kubeconfig })
   const browser = await launchBrowser()
   try {
     const page = await openPage(browser)
     await page.goto(app.url)
     await openContext(page, kubeconfig, 'crowd')
-    const heap = async (): Promise<number> => (await app.memory()).live + (await pageHeap(page))
-    const before = await heap()
+    const measureHeap = async (): Promise<number> => (await app.memory()).live + (await measurePageHeap(page))
+    const before = await measureHeap()
     await app.watchLoop()
     const painted = page.evaluate(() =>
       window.bench.painted(() => document.querySelector('[data-map-complete="true"]') !== null),
     )
     await kindLink(page, 'Map').click()
-    report(`map.${count}.first-paint`, (await painted) - (await lastInput(page)), 'ms', String(maxPaintMs))
+    report(
+      `map.${count}.first-paint`,
+      (await painted) - (await getLastInputTime(page)),
+      'ms',
+      String(maxPaintMs),
+    )
     await pause(5000)
     reportSpread(`map.${count}.update.browser`, await timeRendering(page, cluster), '16')
-    report(`map.${count}.longest-task`, (await app.loop()).longestTask, 'ms', '20')
-    report(`map.${count}.memory`, ((await heap()) - before) / megabyte, 'MB', '150')
+    report(`map.${count}.longest-task`, (await app.loopStats()).longestTask, 'ms', '20')
+    report(`map.${count}.memory`, ((await measureHeap()) - before) / megabyte, 'MB', '150')
   } finally {
     await browser.close()
     await app.stop()
@@ -76,16 +89,16 @@ async function measureWindow(
 }
 
 async function measureEngine(kubeconfig: string, cluster: FakeCluster, count: number): Promise<void> {
-  const product = await startGatehouse({ kubeconfig })
+  const gatehouse = await startGatehouse({ kubeconfig })
   try {
-    const { id: context } = await product.openContext()
+    const { id: context } = await gatehouse.openContext()
     const scope = { type: 'namespace', namespace: '' } as const
-    const map = product.client.open('graph.map', { context, scope, options: mapOptions })
-    await map.until(({ complete, objects }) => complete && objects >= count * 0.95, 60_000)
+    const map = gatehouse.client.open('graph.map', { context, scope, options: mapOptions })
+    await map.until(({ complete, objectCount }) => complete && objectCount >= count * 0.95, 60_000)
     await pause(3000)
     reportSpread(`map.${count}.update.engine`, await timeChanges(cluster, map), '16')
   } finally {
-    await product.stop()
+    await gatehouse.stop()
   }
 }
 

@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Browser } from '@playwright/test'
-import { launchBrowser, openPage, pageHeap, pause, showPods } from './browser.ts'
+import { launchBrowser, measurePageHeap, openPage, pause, showPods } from './browser.ts'
 import { report } from './figures.ts'
-import { type FakeCluster, type Folder, startFakeCluster, startMeasured, withFolder } from './product.ts'
+import { type FakeCluster, type Folder, startFakeCluster, startMeasuredApp, withFolder } from './product.ts'
 
 const mebibyte = 1024 * 1024
 const sizes = [1000, 10_000, 100_000] as const
@@ -46,16 +46,16 @@ async function measureSizes(folder: Folder): Promise<void> {
   }
   const [small, large] = [usageByCount.get(1000), usageByCount.get(100_000)]
   if (small === undefined || large === undefined) throw new Error('a size was not measured')
-  const tenThousands = (100_000 - 1000) / 10_000
+  const addedPodsIn10k = (100_000 - 1000) / 10_000
   report(
     'memory.per-10000.rss-and-renderer',
-    (large.rss + large.page - small.rss - small.page) / mebibyte / tenThousands,
+    (large.rss + large.page - small.rss - small.page) / mebibyte / addedPodsIn10k,
     'MiB',
     '60',
   )
   report(
     'memory.per-10000.live',
-    (large.live + large.page - small.live - small.page) / mebibyte / tenThousands,
+    (large.live + large.page - small.live - small.page) / mebibyte / addedPodsIn10k,
     'MiB',
     '60',
   )
@@ -69,13 +69,13 @@ async function measure(
   count: number,
 ): Promise<MemoryUsage> {
   const kubeconfig = await folder.kubeconfig(`crowd-${count}`, [{ name: 'crowd', server: cluster.server }])
-  const app = await startMeasured({ kubeconfig })
+  const app = await startMeasuredApp({ kubeconfig })
   const page = await openPage(browser)
   try {
     await showPods(page, app.url, kubeconfig, count)
     await pause(2000)
     const { rss, live } = await app.memory()
-    return { rss, live, page: await pageHeap(page) }
+    return { rss, live, page: await measurePageHeap(page) }
   } finally {
     await page.context().close()
     await app.stop()

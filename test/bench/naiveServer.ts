@@ -2,7 +2,7 @@ import { createServer, request, type ServerResponse } from 'node:http'
 import { join } from 'node:path'
 import { build } from 'esbuild'
 
-const page = `<!doctype html><meta charset="utf-8"><title>usual</title><style>
+const pageHtml = `<!doctype html><meta charset="utf-8"><title>usual</title><style>
 body{margin:0;font:12px monospace}.list{height:100vh;overflow:auto}
 .row{position:absolute;left:0;right:0;height:26px;display:flex;align-items:center;border-bottom:1px solid #ddd}
 .active{background:#cde}.cell{flex:1;white-space:nowrap;overflow:hidden;text-overflow:ellipsis}
@@ -14,7 +14,7 @@ export interface NaiveUiServer {
 }
 
 /** Serves the naive baseline UI and proxies its API requests. */
-export async function serveNaiveUi(server: string): Promise<NaiveUiServer> {
+export async function serveNaiveUi(apiServerUrl: string): Promise<NaiveUiServer> {
   const { outputFiles } = await build({
     entryPoints: [join(import.meta.dirname, 'usualPage.ts')],
     bundle: true,
@@ -24,12 +24,12 @@ export async function serveNaiveUi(server: string): Promise<NaiveUiServer> {
     define: { 'process.env.NODE_ENV': '"production"' },
   })
   const script = outputFiles[0]?.text ?? ''
-  const host = createServer((incoming, outgoing) => {
+  const httpServer = createServer((incoming, outgoing) => {
     const path = incoming.url ?? '/'
-    if (path === '/') send(outgoing, 'text/html', page)
+    if (path === '/') send(outgoing, 'text/html', pageHtml)
     else if (path === '/page.js') send(outgoing, 'text/javascript', script)
     else {
-      const upstream = request(new URL(path, server), response => {
+      const upstream = request(new URL(path, apiServerUrl), response => {
         outgoing.writeHead(response.statusCode ?? 500, response.headers)
         response.pipe(outgoing)
       })
@@ -38,14 +38,15 @@ export async function serveNaiveUi(server: string): Promise<NaiveUiServer> {
       upstream.end()
     }
   })
-  await new Promise<void>(resolve => host.listen(0, '127.0.0.1', resolve))
-  const address = host.address()
-  if (typeof address !== 'object' || address === null) throw new Error('the server is not listening on a port')
+  await new Promise<void>(resolve => httpServer.listen(0, '127.0.0.1', resolve))
+  const address = httpServer.address()
+  if (typeof address !== 'object' || address === null)
+    throw new Error('the server is not listening on a port')
   return {
     url: `http://127.0.0.1:${address.port}/`,
     stop: () => {
-      host.closeAllConnections()
-      host.close()
+      httpServer.closeAllConnections()
+      httpServer.close()
     },
   }
 }

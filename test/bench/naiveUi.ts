@@ -1,8 +1,8 @@
 import type { Browser, Page } from '@playwright/test'
-import { launchBrowser, openPage, pageHeap, pause, pressKeys, showPods } from './browser.ts'
+import { launchBrowser, measurePageHeap, openPage, pause, pressKeys, showPods } from './browser.ts'
 import { percentile, report } from './figures.ts'
 import { serveNaiveUi } from './naiveServer.ts'
-import { type FakeCluster, type Folder, startFakeCluster, startMeasured, withFolder } from './product.ts'
+import { type FakeCluster, type Folder, startFakeCluster, startMeasuredApp, withFolder } from './product.ts'
 
 const seconds = 10
 /** The larger size measures memory only, because the naive UI cannot keep up with changes there. */
@@ -63,7 +63,7 @@ async function measureGatehouse(
   count: number,
 ): Promise<PageStats> {
   const kubeconfig = await folder.kubeconfig(`usual-${count}`, [{ name: 'crowd', server: cluster.server }])
-  const app = await startMeasured({ kubeconfig })
+  const app = await startMeasuredApp({ kubeconfig })
   const page = await openPage(browser)
   try {
     const session = await page.context().newCDPSession(page)
@@ -82,28 +82,33 @@ async function measureGatehouse(
 }
 
 async function measureNaive(browser: Browser, cluster: FakeCluster, count: number): Promise<PageStats> {
-  const host = await serveNaiveUi(cluster.server)
+  const uiServer = await serveNaiveUi(cluster.server)
   const page = await openPage(browser)
   try {
-    await page.goto(host.url)
+    await page.goto(uiServer.url)
     await page.waitForFunction(expected => window.naive.rows >= expected * 0.99, count, { timeout: 120_000 })
     await page.locator('.list').focus()
     return await measureKeys(page, () => page.evaluate(() => window.naive.bytes))
   } finally {
     await page.context().close()
-    host.stop()
+    uiServer.stop()
   }
 }
 
-async function measureKeys(page: Page, bytesSoFar: () => Promise<number>): Promise<PageStats> {
+async function measureKeys(page: Page, getReceivedBytes: () => Promise<number>): Promise<PageStats> {
   await pause(2000)
   await page.evaluate(() => {
     window.bench.longTasks.length = 0
     window.bench.keys.length = 0
   })
-  const [before, start] = [await bytesSoFar(), performance.now()]
+  const [before, start] = [await getReceivedBytes(), performance.now()]
   await pressKeys(page, seconds)
-  const bytes = ((await bytesSoFar()) - before) / ((performance.now() - start) / 1000)
+  const bytes = ((await getReceivedBytes()) - before) / ((performance.now() - start) / 1000)
   const { keys, longTasks } = await page.evaluate(() => window.bench)
-  return { heap: await pageHeap(page), p95: percentile(keys, 0.95), longTasks: longTasks.length, bytes }
+  return {
+    heap: await measurePageHeap(page),
+    p95: percentile(keys, 0.95),
+    longTasks: longTasks.length,
+    bytes,
+  }
 }

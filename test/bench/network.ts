@@ -5,14 +5,14 @@ import { join } from 'node:path'
 import { connectClient } from '../client/index.ts'
 import { pause } from './browser.ts'
 import { report } from './figures.ts'
-import { startMeasured } from './product.ts'
+import { startMeasuredApp } from './product.ts'
 
 /** Every workload is isolated in both directions, with named ports and address blocks. */
-function objects(workloads: number): readonly object[] {
-  const namespaceOf = (index: number): string => `team-${index % (workloads / 20)}`
+function generateObjects(workloadCount: number): readonly object[] {
+  const namespaceOf = (index: number): string => `team-${index % (workloadCount / 20)}`
   const tier = (index: number) => ({ matchLabels: { tier: `tier-${index}` } })
-  const pods = Array.from({ length: workloads * 10 }, (_, index) => {
-    const owner = index % workloads
+  const pods = Array.from({ length: workloadCount * 10 }, (_, index) => {
+    const owner = index % workloadCount
     return {
       apiVersion: 'v1',
       kind: 'Pod',
@@ -38,12 +38,12 @@ function objects(workloads: number): readonly object[] {
       status: { phase: 'Running', podIP: `10.0.${index >> 8}.${index & 255}` },
     }
   })
-  const policies = Array.from({ length: workloads / 2 }, (_, index) => ({
+  const policies = Array.from({ length: workloadCount / 2 }, (_, index) => ({
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
     metadata: { name: `policy-${index}`, namespace: namespaceOf(index) },
     spec: {
-      podSelector: index < workloads / 20 ? {} : tier(index % 7),
+      podSelector: index < workloadCount / 20 ? {} : tier(index % 7),
       ingress: [
         {
           from: [{ namespaceSelector: {}, podSelector: tier(index % 5) }],
@@ -61,11 +61,14 @@ function objects(workloads: number): readonly object[] {
   return [...pods, ...policies]
 }
 
-async function measure(workloads: number): Promise<void> {
+async function measure(workloadCount: number): Promise<void> {
   const folder = await mkdtemp(join(tmpdir(), 'gatehouse-bench-network-'))
   const file = join(folder, 'cluster.json')
-  await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects(workloads) }))
-  const app = await startMeasured({})
+  await writeFile(
+    file,
+    JSON.stringify({ apiVersion: 'v1', kind: 'List', items: generateObjects(workloadCount) }),
+  )
+  const app = await startMeasuredApp({})
   try {
     const client = await connectClient(app.url)
     const { context } = await client.call('snapshots.add', { paths: [file] })
@@ -74,16 +77,17 @@ async function measure(workloads: number): Promise<void> {
     await pause(3000)
     const before = await app.memory()
     await app.watchLoop()
-    const id = `network.${workloads * 10}-pods`
+    const id = `network.${workloadCount * 10}-pods`
     const start = performance.now()
     const stream = client.open('network.view', { context, query: { matrix: true } })
     await stream.until(({ sources }) => sources.every(({ state }) => state !== 'loading'), 60_000)
-    const loaded = performance.now()
+    const loadedAt = performance.now()
     const { result } = await stream.until(state => state.result !== null, 60_000)
-    if (result?.workloads.length !== workloads) throw new Error(`found ${result?.workloads.length} workloads`)
-    report(`${id}.matrix`, performance.now() - loaded, 'ms', '2000')
+    if (result?.workloads.length !== workloadCount)
+      throw new Error(`found ${result?.workloads.length} workloads`)
+    report(`${id}.matrix`, performance.now() - loadedAt, 'ms', '2000')
     report(`${id}.with-loading`, performance.now() - start, 'ms')
-    report(`${id}.longest-task`, (await app.loop()).longestTask, 'ms')
+    report(`${id}.longest-task`, (await app.loopStats()).longestTask, 'ms')
     report(`${id}.memory`, ((await app.memory()).rss - before.rss) / 1e6, 'MB', '150')
     client.close()
   } finally {
@@ -93,5 +97,5 @@ async function measure(workloads: number): Promise<void> {
 }
 
 export async function benchNetwork(): Promise<void> {
-  for (const workloads of [100, 1000]) await measure(workloads)
+  for (const workloadCount of [100, 1000]) await measure(workloadCount)
 }

@@ -51,33 +51,33 @@ function application(index: number): readonly object[] {
   ]
 }
 
-async function cpuSecondsFor(workloads: number, home: string): Promise<number> {
-  const args = ['network', '--snapshot', `${workloads}.json`, '--assume-complete']
+async function measureCpuSeconds(workloadCount: number, home: string): Promise<number> {
+  const args = ['network', '--snapshot', `${workloadCount}.json`, '--assume-complete']
   const { cpuSeconds, output } = await measureCommand(args, home)
   // Each workload reaches external addresses, and nine of ten reach the next workload.
-  const connections = output.match(/ -> /g)?.length
-  if (connections !== (workloads * 19) / 10) throw new Error(`found ${connections} connections`)
+  const connectionCount = output.match(/ -> /g)?.length
+  if (connectionCount !== (workloadCount * 19) / 10) throw new Error(`found ${connectionCount} connections`)
   return cpuSeconds
 }
 
 export function benchNetworkGrowth(): Promise<void> {
   return withFolder(async ({ path: home }) => {
-    for (const workloads of [300, 3000]) {
-      const objects = Array.from({ length: workloads }, (_, index) => application(index)).flat()
+    for (const workloadCount of [300, 3000]) {
+      const objects = Array.from({ length: workloadCount }, (_, index) => application(index)).flat()
       await writeFile(
-        join(home, `${workloads}.json`),
+        join(home, `${workloadCount}.json`),
         objects.map(object => JSON.stringify(object)).join('\n'),
       )
     }
-    const small: number[] = []
-    const large: number[] = []
+    const smallTimes: number[] = []
+    const largeTimes: number[] = []
     // The sizes alternate, so that a change in the machine's speed affects both.
-    while (small.length < 7) {
-      small.push(await cpuSecondsFor(300, home))
-      large.push(await cpuSecondsFor(3000, home))
+    while (smallTimes.length < 7) {
+      smallTimes.push(await measureCpuSeconds(300, home))
+      largeTimes.push(await measureCpuSeconds(3000, home))
     }
-    report('network.300-workloads.cpu', percentile(small, 0.5), 's')
-    report('network.3000-workloads.cpu', percentile(large, 0.5), 's')
-    report('network.growth', percentile(large, 0.5) / percentile(small, 0.5), 'times', '3')
+    report('network.300-workloads.cpu', percentile(smallTimes, 0.5), 's')
+    report('network.3000-workloads.cpu', percentile(largeTimes, 0.5), 's')
+    report('network.growth', percentile(largeTimes, 0.5) / percentile(smallTimes, 0.5), 'times', '3')
   })
 }

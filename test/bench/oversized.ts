@@ -17,22 +17,22 @@ function reportRejection(id: string, { cpuSeconds, peakMb, output }: Cost, messa
   report(`oversized.${id}.memory`, peakMb, 'MB', '400')
 }
 
-const getSnapshot = ['get', 'cm', '-A', '--snapshot']
+const snapshotArgs = ['get', 'cm', '-A', '--snapshot']
 
 async function benchFiles(home: string): Promise<void> {
   const file = join(home, 'input.yaml')
   for (const [name, [make, message]] of Object.entries(manifests)) {
     await writeFile(file, await make())
     reportRejection(`manifest.${name}`, await measureCommand(['trace', '-f', file], home), message)
-    reportRejection(`snapshot.${name}`, await measureCommand([...getSnapshot, file], home), message)
+    reportRejection(`snapshot.${name}`, await measureCommand([...snapshotArgs, file], home), message)
   }
   for (const [name, [make, message]] of Object.entries(snapshots)) {
     await writeFile(file, await make())
-    reportRejection(`snapshot.${name}`, await measureCommand([...getSnapshot, file], home), message)
+    reportRejection(`snapshot.${name}`, await measureCommand([...snapshotArgs, file], home), message)
   }
   for (const [name, [write, message]] of Object.entries(archives)) {
     await write(file)
-    reportRejection(`snapshot.${name}`, await measureCommand([...getSnapshot, file], home), message)
+    reportRejection(`snapshot.${name}`, await measureCommand([...snapshotArgs, file], home), message)
   }
   await writeFile(file, Buffer.alloc(100e6, '#\n'))
   reportRejection(
@@ -58,10 +58,10 @@ async function benchFolders(home: string): Promise<void> {
   const root = join(home, 'many')
   writeFolders(root, 2000)
   reportRejection('manifest.files', await measureCommand(['trace', '-R', '-f', root], home), /2,?000 files/)
-  reportRejection('snapshot.files', await measureCommand([...getSnapshot, root], home), /500,000 files/)
+  reportRejection('snapshot.files', await measureCommand([...snapshotArgs, root], home), /500,000 files/)
   await rm(root, { recursive: true })
   writeFolders(root, 10)
-  reportRejection('snapshot.folders', await measureCommand([...getSnapshot, root], home), /500,000 files/)
+  reportRejection('snapshot.folders', await measureCommand([...snapshotArgs, root], home), /500,000 files/)
   await rm(root, { recursive: true })
 }
 

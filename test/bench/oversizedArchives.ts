@@ -8,12 +8,15 @@ import { configMap } from './oversizedInputs.ts'
 
 const gigabyte = 2 ** 30
 const repeat = (block: Buffer, times: number): Buffer => Buffer.concat(Array<Buffer>(times).fill(block))
-const numbered = <T>(count: number, entry: (index: number) => [string, T]): Record<string, T> =>
+const createRecord = <T>(count: number, entry: (index: number) => [string, T]): Record<string, T> =>
   Object.fromEntries(Array.from({ length: count }, (_, index) => entry(index)))
 
 /** 1,000 ConfigMaps, without the end marker of a tar. */
 async function tarBlock(): Promise<Buffer> {
-  const files = numbered(1000, index => [`${index}.yaml`, configMap.replace('name: a', `name: a${index}`)])
+  const files = createRecord(1000, index => [
+    `${index}.yaml`,
+    configMap.replace('name: a', `name: a${index}`),
+  ])
   return (await createTar(files)).subarray(0, -1024)
 }
 
@@ -62,10 +65,10 @@ const sparseFileWriter = (make: () => Buffer | Promise<Buffer>) => async (file: 
 }
 const tgz = async (thousands: number): Promise<Buffer> => repeat(gzipSync(await tarBlock()), thousands)
 const copies = (count: number, type: string, content: Buffer): Record<string, Buffer> =>
-  numbered(count, index => [`${index}.${type}`, content])
+  createRecord(count, index => [`${index}.${type}`, content])
 
 const tooManyFiles = /more than 500,000 files/
-const bytes = /more than 16 GB/
+const tooLarge = /more than 16 GB/
 
 export const archives: Readonly<
   Record<string, readonly [write: (file: string) => Promise<void>, message: RegExp]>
@@ -77,11 +80,11 @@ export const archives: Readonly<
   'tgz-in-zip-files': [fileWriter(async () => createZip(copies(101, 'tgz', await tgz(5)))), tooManyFiles],
   'unnamed-tgz-in-tar-files': [fileWriter(async () => createTar({ inner: await tgz(501) })), tooManyFiles],
   'zip-in-tar-files': [fileWriter(() => createTar(copies(11, 'zip', repeatedZip(50_000)))), tooManyFiles],
-  'tgz-declared-bytes': [fileWriter(async () => gzipSync(await tarHeader(17 * gigabyte))), bytes],
-  'tar-declared-bytes': [sparseFileWriter(() => tarHeader(17 * gigabyte, 'a.yaml')), bytes],
-  'tgz-stored-bytes': [sparseFileWriter(() => tgz(1)), bytes],
-  'zip-declared-bytes': [fileWriter(() => repeatedZip(17, gigabyte)), bytes],
-  'zip64-declared-bytes': [fileWriter(() => repeatedZip(1, 17 * gigabyte)), bytes],
+  'tgz-declared-bytes': [fileWriter(async () => gzipSync(await tarHeader(17 * gigabyte))), tooLarge],
+  'tar-declared-bytes': [sparseFileWriter(() => tarHeader(17 * gigabyte, 'a.yaml')), tooLarge],
+  'tgz-stored-bytes': [sparseFileWriter(() => tgz(1)), tooLarge],
+  'zip-declared-bytes': [fileWriter(() => repeatedZip(17, gigabyte)), tooLarge],
+  'zip64-declared-bytes': [fileWriter(() => repeatedZip(1, 17 * gigabyte)), tooLarge],
   'sparse-file': [
     sparseFileWriter(() => Buffer.from(configMap.padEnd(5000, '\n'))),
     /without a readable object/,

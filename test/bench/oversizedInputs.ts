@@ -8,12 +8,12 @@ export const configMap = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, n
 const jsonStart = '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"x":'
 
 /** A gzip file may consist of several members, so one compressed megabyte is repeated. */
-function inflating(start: string, filler: string, megabytes: number, end = ''): Buffer {
+function gzipRepeated(start: string, filler: string, megabytes: number, end = ''): Buffer {
   const block = gzipSync(filler.repeat(1e6 / filler.length))
   return Buffer.concat([gzipSync(start), ...Array<Buffer>(megabytes).fill(block), gzipSync(end)])
 }
 
-const aliases = (levels: number): string =>
+const nestedAliases = (levels: number): string =>
   Array.from(
     { length: levels },
     (_, level) => `a${level + 1}: &a${level + 1} [${`*a${level},`.repeat(9)}]\n`,
@@ -30,32 +30,32 @@ export const manifests: Readonly<Record<string, Input>> = {
   lines: [() => `${configMap}x: |\n${' a\n'.repeat(4e6)}`, /1,000,000 lines/],
   documents: [() => '---\n\n'.repeat(2e6), /50,000 documents|keys and values/],
   characters: [() => `${configMap}a: &a ${'x'.repeat(1e6)}\nb: [${'*a,'.repeat(500)}]\n`, /characters/],
-  aliases: [() => `${configMap}a0: &a0 x\n${aliases(10)}`, /aliases/],
+  aliases: [() => `${configMap}a0: &a0 x\n${nestedAliases(10)}`, /aliases/],
   nesting: [() => `${configMap}x: ${'['.repeat(5e6)}`, /nested more than/],
 }
 
 /** Compressed filler reaches these two limits at about the same time. */
-const noObject = /without a readable object|expands to more than 400 times/
-const ratio = /expands to more than 400 times/
+const noObjectError = /without a readable object|expands to more than 400 times/
+const ratioError = /expands to more than 400 times/
 const blankFiles = (): Record<string, Buffer> =>
   Object.fromEntries(Array.from({ length: 20 }, (_, index) => [`${index}.yaml`, Buffer.alloc(30e6, '\n')]))
 
 export const snapshots: Readonly<Record<string, Input>> = {
-  'blank-lines': [() => inflating(configMap, '\n', 300), noObject],
+  'blank-lines': [() => gzipRepeated(configMap, '\n', 300), noObjectError],
   'blank-lines-uncompressed': [
     () => Buffer.concat([Buffer.from(configMap), Buffer.alloc(300e6, '\n')]),
-    noObject,
+    noObjectError,
   ],
-  comments: [() => inflating(configMap, '#\n', 300), noObject],
-  spaces: [() => inflating(configMap, ' ', 300), noObject],
-  separators: [() => inflating(configMap, '---\n', 300), noObject],
-  'empty-items': [() => inflating('items:\n', '-\n', 300), noObject],
-  'json-blank-lines': [() => inflating(`${jsonStart}1}`, '\n', 300), noObject],
-  'json-empty-values': [() => inflating('', '{}', 300), noObject],
-  'json-string': [() => inflating(`${jsonStart}"`, 'x', 300, '"}'), noObject],
-  'log-lines': [() => inflating(`${configMap}==== START logs\n`, '\n', 300), ratio],
-  'tar-zeros': [() => createTgz({ 'a.bin': Buffer.alloc(300e6) }), ratio],
-  'zip-blank-files': [() => createZip(blankFiles()), ratio],
+  comments: [() => gzipRepeated(configMap, '#\n', 300), noObjectError],
+  spaces: [() => gzipRepeated(configMap, ' ', 300), noObjectError],
+  separators: [() => gzipRepeated(configMap, '---\n', 300), noObjectError],
+  'empty-items': [() => gzipRepeated('items:\n', '-\n', 300), noObjectError],
+  'json-blank-lines': [() => gzipRepeated(`${jsonStart}1}`, '\n', 300), noObjectError],
+  'json-empty-values': [() => gzipRepeated('', '{}', 300), noObjectError],
+  'json-string': [() => gzipRepeated(`${jsonStart}"`, 'x', 300, '"}'), noObjectError],
+  'log-lines': [() => gzipRepeated(`${configMap}==== START logs\n`, '\n', 300), ratioError],
+  'tar-zeros': [() => createTgz({ 'a.bin': Buffer.alloc(300e6) }), ratioError],
+  'zip-blank-files': [() => createZip(blankFiles()), ratioError],
   'inner-zip': [
     () => createTar({ 'a.zip': Buffer.alloc(300e6, 'PK\x03\x04') }),
     /zip file inside another archive/,
@@ -66,19 +66,22 @@ export const snapshots: Readonly<Record<string, Input>> = {
   ],
 }
 
-const release =
+const releaseJsonStart =
   '{"name":"a","namespace":"shop","version":1,"info":{"status":"failed","description":"failed"},'
 const withManifest = (manifest: string): Buffer =>
-  gzipSync(`${release}"manifest":${JSON.stringify(manifest)}}`)
+  gzipSync(`${releaseJsonStart}"manifest":${JSON.stringify(manifest)}}`)
 
 /** Gzipped Helm release data. */
 export const releases: Readonly<Record<string, Input>> = {
-  wide: [() => inflating(`${release}"config":{"a":[`, '{},', 30, '{}]}}'), /keys and values/],
-  '500mb': [() => inflating(`${release}"manifest":"`, 'x', 500, '"}'), /decompressed release exceeds/],
+  wide: [() => gzipRepeated(`${releaseJsonStart}"config":{"a":[`, '{},', 30, '{}]}}'), /keys and values/],
+  '500mb': [
+    () => gzipRepeated(`${releaseJsonStart}"manifest":"`, 'x', 500, '"}'),
+    /decompressed release exceeds/,
+  ],
   stored: [() => Buffer.alloc(3e6), /stored release exceeds/],
-  nesting: [() => inflating(`${release}"config":`, '[', 30), /levels of nesting/],
-  lines: [() => inflating(`${release}"manifest":"`, '\\n', 30, '"}'), /1,000,000 lines/],
-  indentation: [() => inflating(`${release}"config":${'['.repeat(90)}`, '1,', 1), /indentation/],
+  nesting: [() => gzipRepeated(`${releaseJsonStart}"config":`, '[', 30), /levels of nesting/],
+  lines: [() => gzipRepeated(`${releaseJsonStart}"manifest":"`, '\\n', 30, '"}'), /1,000,000 lines/],
+  indentation: [() => gzipRepeated(`${releaseJsonStart}"config":${'['.repeat(90)}`, '1,', 1), /indentation/],
   documents: [() => withManifest('---\n'.repeat(900_000)), /50,000 documents/],
   'manifest-nodes': [() => withManifest(`---\n[${'{},'.repeat(100_000)}]\n`.repeat(90)), /keys and values/],
   aliases: [

@@ -3,11 +3,11 @@ import type { Browser } from '@playwright/test'
 import { connectClient } from '../client/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { isLive, startGatehouse, tableViewParams } from '../live/runningApp.ts'
-import { kindLink, lastInput, launchBrowser, openContext, openPage, waitForRows } from './browser.ts'
+import { getLastInputTime, kindLink, launchBrowser, openContext, openPage, waitForRows } from './browser.ts'
 import { measureCommand } from './cost.ts'
 import { percentile, report } from './figures.ts'
-import { startMeasured } from './product.ts'
-import { readWire } from './wire.ts'
+import { startMeasuredApp } from './product.ts'
+import { measureRawWatch } from './wire.ts'
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
 const runs = 5
@@ -45,8 +45,8 @@ async function measure(
   maxRatio: number,
 ): Promise<ListTimings> {
   const id = `pods.${count}`
-  const round = async () => ({
-    wire: await readWire(cluster.tokenKubeconfig),
+  const runRound = async () => ({
+    wire: await measureRawWatch(cluster.tokenKubeconfig),
     kubectl: await timeCommand(count, async args => ({ output: (await cluster.kubectl(args)).stdout })),
     cli: await timeCommand(count, args =>
       measureCommand([...args, '--kubeconfig', cluster.kubeconfig], dirname(cluster.kubeconfig)),
@@ -55,9 +55,9 @@ async function measure(
     painted: await measureBrowser(browser, cluster.kubeconfig, count),
   })
   // The clients take turns, so that a slow minute affects all of them.
-  const rounds: Awaited<ReturnType<typeof round>>[] = []
-  while (rounds.length < runs) rounds.push(await round())
-  const median = (
+  const rounds: Awaited<ReturnType<typeof runRound>>[] = []
+  while (rounds.length < runs) rounds.push(await runRound())
+  const reportMedian = (
     name: string,
     unit: string,
     limit: number | null,
@@ -67,21 +67,21 @@ async function measure(
     report(`${id}.${name}`, value, unit, String(limit ?? 'report'))
     return value
   }
-  median('wire.first', 'ms', null, ({ wire }) => wire.first)
-  median('wire.complete', 'ms', null, ({ wire }) => wire.all)
-  median('kubectl.complete', 'ms', null, ({ kubectl }) => kubectl.all)
-  median('cli.complete', 'ms', null, ({ cli }) => cli.all)
-  median('cli.complete-of-kubectl', 'times', maxRatio, ({ cli, kubectl }) => cli.all / kubectl.all)
-  median('cli.memory', 'MiB', 300, ({ cli }) => (cli.peakMb * 1e6) / 2 ** 20)
-  median('protocol.first', 'ms', 300, ({ protocol }) => protocol.first)
-  median('protocol.complete', 'ms', null, ({ protocol }) => protocol.all)
-  median('protocol.bytes', 'bytes', null, ({ protocol }) => protocol.bytes)
-  median('protocol.largest-message', 'bytes', 256 * 1024, ({ protocol }) => protocol.largest)
-  median('complete-of-kubectl', 'times', maxRatio, ({ painted, kubectl }) => painted.all / kubectl.all)
-  median('complete-of-wire', 'times', null, ({ protocol, wire }) => protocol.all / wire.all)
+  reportMedian('wire.first', 'ms', null, ({ wire }) => wire.first)
+  reportMedian('wire.complete', 'ms', null, ({ wire }) => wire.all)
+  reportMedian('kubectl.complete', 'ms', null, ({ kubectl }) => kubectl.all)
+  reportMedian('cli.complete', 'ms', null, ({ cli }) => cli.all)
+  reportMedian('cli.complete-of-kubectl', 'times', maxRatio, ({ cli, kubectl }) => cli.all / kubectl.all)
+  reportMedian('cli.memory', 'MiB', 300, ({ cli }) => (cli.peakMb * 1e6) / 2 ** 20)
+  reportMedian('protocol.first', 'ms', 300, ({ protocol }) => protocol.first)
+  reportMedian('protocol.complete', 'ms', null, ({ protocol }) => protocol.all)
+  reportMedian('protocol.bytes', 'bytes', null, ({ protocol }) => protocol.bytes)
+  reportMedian('protocol.largest-message', 'bytes', 256 * 1024, ({ protocol }) => protocol.largest)
+  reportMedian('complete-of-kubectl', 'times', maxRatio, ({ painted, kubectl }) => painted.all / kubectl.all)
+  reportMedian('complete-of-wire', 'times', null, ({ protocol, wire }) => protocol.all / wire.all)
   return {
-    first: median('browser.first', 'ms', 300, ({ painted }) => painted.first),
-    all: median('browser.complete', 'ms', null, ({ painted }) => painted.all),
+    first: reportMedian('browser.first', 'ms', 300, ({ painted }) => painted.first),
+    all: reportMedian('browser.complete', 'ms', null, ({ painted }) => painted.all),
   }
 }
 
@@ -92,8 +92,8 @@ async function timeCommand<Result extends { readonly output: string }>(
   const start = performance.now()
   const { output, ...result } = await run(['get', 'pods', '-A', '--no-headers'])
   const all = performance.now() - start
-  const printed = output.trim().split('\n').length
-  if (printed !== count) throw new Error(`the command printed ${printed} of ${count} Pods`)
+  const printedCount = output.trim().split('\n').length
+  if (printedCount !== count) throw new Error(`the command printed ${printedCount} of ${count} Pods`)
   return { ...result, all }
 }
 
@@ -101,45 +101,45 @@ async function measureProtocol(
   kubeconfig: string,
   count: number,
 ): Promise<ListTimings & { readonly bytes: number; readonly largest: number }> {
-  const product = await startGatehouse({ kubeconfig })
+  const gatehouse = await startGatehouse({ kubeconfig })
   try {
-    const { id } = await product.openContext()
-    const { traffic } = product.client
-    const before = traffic.bytes
+    const { id } = await gatehouse.openContext()
+    const { traffic } = gatehouse.client
+    const bytesBefore = traffic.bytes
     const start = performance.now()
     // The same initial window that the UI requests.
-    const view = product.client.open('tables.view', tableViewParams(id, pods, { count: 120 }))
+    const view = gatehouse.client.open('tables.view', tableViewParams(id, pods, { count: 120 }))
     await view.until(({ keys }) => keys.length > 0, 60_000)
     const first = performance.now() - start
     await view.until(frame => isLive(frame) && frame.total === count, 120_000)
     const all = performance.now() - start
-    return { first, all, bytes: traffic.bytes - before, largest: traffic.largestFrame }
+    return { first, all, bytes: traffic.bytes - bytesBefore, largest: traffic.largestFrame }
   } finally {
-    await product.stop()
+    await gatehouse.stop()
   }
 }
 
 /** Measures from the click on Pods in the sidebar. */
 async function measureBrowser(browser: Browser, kubeconfig: string, count: number): Promise<ListTimings> {
-  const app = await startMeasured({ kubeconfig })
+  const app = await startMeasuredApp({ kubeconfig })
   const page = await openPage(browser)
   try {
     await page.goto(app.url)
-    await openContext(page, kubeconfig, await currentContext(kubeconfig))
+    await openContext(page, kubeconfig, await readCurrentContext(kubeconfig))
     const firstRows = waitForRows(page, 'Pods', null)
     const allRows = waitForRows(page, 'Pods', count)
     await kindLink(page, 'Pods').click()
     const [first, all] = await Promise.all([firstRows, allRows])
-    const clicked = await lastInput(page)
-    return { first: first - clicked, all: all - clicked }
+    const clickedAt = await getLastInputTime(page)
+    return { first: first - clickedAt, all: all - clickedAt }
   } finally {
     await page.context().close()
     await app.stop()
   }
 }
 
-async function currentContext(kubeconfig: string): Promise<string> {
-  const app = await startMeasured({ kubeconfig })
+async function readCurrentContext(kubeconfig: string): Promise<string> {
+  const app = await startMeasuredApp({ kubeconfig })
   const client = await connectClient(app.url)
   const { contexts } = await client.open('contexts.list', {}).until(list => list.contexts.length > 0)
   client.close()

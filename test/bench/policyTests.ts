@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { findSuites } from '#main/cli/testSuites.ts'
-import { builtOracleProgram } from '../oracles/controllers.ts'
+import { findOracleProgram } from '../oracles/controllers.ts'
 import { runCli } from '../support/cli.ts'
 import { sharedFolder } from '../support/sharedFolder.ts'
 import { report } from './figures.ts'
@@ -47,16 +47,16 @@ export async function benchPolicyTests(): Promise<void> {
       if (code !== 0 && (code !== 1 || stderr !== ''))
         throw new Error(`gatehouse test failed (${code}): ${stderr}`)
       report(`policyTests.${id}`, gatehouseMs / 1000, 's', '30')
-      const runner = builtOracleProgram(program)
+      const runner = findOracleProgram(program)
       if (runner === null) continue
-      const before = performance.now()
+      const upstreamStart = performance.now()
       // gator takes one path at a time.
       const runs = program === 'gator' ? args.map(path => [path]) : [args]
       const statuses = runs.map(
         runArgs =>
           spawnSync(runner, [command, ...runArgs], { env: { HOME: folder }, stdio: 'ignore' }).status,
       )
-      const upstreamMs = performance.now() - before
+      const upstreamMs = performance.now() - upstreamStart
       if (statuses.some(status => status !== 0)) console.log(`${program} exited with ${statuses.join(', ')}.`)
       report(`policyTests.${id}.${program}`, upstreamMs / 1000, 's')
       report(`policyTests.${id}.ratio`, gatehouseMs / upstreamMs, 'x')

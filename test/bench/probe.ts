@@ -32,25 +32,25 @@ const intervalMs = 5
 class LoopMonitor {
   readonly #wallAtStart = performance.now()
   readonly #usageAtStart = process.cpuUsage()
-  #wall = performance.now()
-  #thread = threadCpuMs()
+  #lastWallMs = performance.now()
+  #lastCpuMs = threadCpuMs()
   #stats = { tasks: 0, delays: 0, longestTask: 0, longestDelay: 0 }
   readonly #timer = setInterval(() => this.#sample(), intervalMs).unref()
 
   #sample(): void {
-    const wall = performance.now()
-    const thread = threadCpuMs()
-    const delay = wall - this.#wall - intervalMs
-    const task = thread - this.#thread
+    const wallMs = performance.now()
+    const cpuMs = threadCpuMs()
+    const delayMs = wallMs - this.#lastWallMs - intervalMs
+    const taskMs = cpuMs - this.#lastCpuMs
     const { tasks, delays, longestTask, longestDelay } = this.#stats
     this.#stats = {
-      tasks: tasks + (task > longTaskMs ? 1 : 0),
-      delays: delays + (delay > longTaskMs ? 1 : 0),
-      longestTask: Math.max(longestTask, task),
-      longestDelay: Math.max(longestDelay, delay),
+      tasks: tasks + (taskMs > longTaskMs ? 1 : 0),
+      delays: delays + (delayMs > longTaskMs ? 1 : 0),
+      longestTask: Math.max(longestTask, taskMs),
+      longestDelay: Math.max(longestDelay, delayMs),
     }
-    this.#wall = wall
-    this.#thread = thread
+    this.#lastWallMs = wallMs
+    this.#lastCpuMs = cpuMs
   }
 
   end(): LoopStats {
@@ -67,16 +67,16 @@ function threadCpuMs(): number {
 
 let monitor: LoopMonitor | null = null
 
-function memory(): MemoryStats {
+function measureMemory(): MemoryStats {
   setFlagsFromString('--expose-gc')
-  const collect = runInNewContext('gc') as () => void
-  collect()
+  const collectGarbage = runInNewContext('gc') as () => void
+  collectGarbage()
   const { rss, heapUsed, external } = process.memoryUsage()
   return { rss, live: heapUsed + external }
 }
 
 function handleCommand(command: string): unknown {
-  if (command === 'memory') return memory()
+  if (command === 'memory') return measureMemory()
   const stats = monitor?.end() ?? null
   monitor = command === 'watch' ? new LoopMonitor() : null
   return stats

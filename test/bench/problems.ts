@@ -17,7 +17,7 @@ export function benchProblems(): Promise<void> {
         .open('graph.problems', { context, isBackground: false })
         .until(({ complete }) => complete, 60_000)
       report('problems.complete', performance.now() - start, 'ms', '3000')
-      report('problems.longest-task', (await app.loop()).longestTask, 'ms', '20')
+      report('problems.longest-task', (await app.loopStats()).longestTask, 'ms', '20')
       if (!problems[1]?.blocksRequests || problems[2]?.code !== 'crash')
         throw new Error('The problem list is missing the seeded failures.')
       const after = await app.memory()
@@ -26,15 +26,18 @@ export function benchProblems(): Promise<void> {
       if (idleMinutes === 0) return
 
       const timings = client.open('diagnostics.timings', { context })
-      const requests = (): number => timings.value?.detail?.total ?? Number.NaN
+      const getRequestCount = (): number => timings.value?.detail?.total ?? Number.NaN
       // The simulated server has no APIServices. Wait so that the watch's first two retries are not counted.
       await pause(65_000)
       await app.watchLoop()
-      const counts = [requests()]
-      for (let step = 0; step < idleMinutes * 6; step++) counts.push(await pause(10_000).then(requests))
-      const busiestMinute = Math.max(...counts.slice(6).map((count, index) => count - (counts[index] ?? 0)))
-      report('problems.idle-requests', busiestMinute, 'requests/min', '12')
-      report('problems.idle.longest-task', (await app.loop()).longestTask, 'ms', '20')
+      const counts = [getRequestCount()]
+      for (let step = 0; step < idleMinutes * 6; step++)
+        counts.push(await pause(10_000).then(getRequestCount))
+      const maxRequestsPerMinute = Math.max(
+        ...counts.slice(6).map((count, index) => count - (counts[index] ?? 0)),
+      )
+      report('problems.idle-requests', maxRequestsPerMinute, 'requests/min', '12')
+      report('problems.idle.longest-task', (await app.loopStats()).longestTask, 'ms', '20')
     }),
   )
 }

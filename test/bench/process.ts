@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises'
 
 /** Returns a process's resident memory in bytes, or null if /proc is unavailable. */
-export async function residentBytes(pid: number): Promise<number | null> {
+export async function readResidentBytes(pid: number): Promise<number | null> {
   const status = await readFile(`/proc/${pid}/status`, 'utf8').catch(() => '')
-  const line = /^VmRSS:\s+(\d+) kB$/m.exec(status)
-  return line === null ? null : Number(line[1]) * 1024
+  const match = /^VmRSS:\s+(\d+) kB$/m.exec(status)
+  return match === null ? null : Number(match[1]) * 1024
 }
 
 /** Returns a process's total CPU time in seconds, or null if /proc is unavailable. */

@@ -15,19 +15,19 @@ export interface MeasuredApp extends App {
   /** Starts monitoring the event loop. */
   watchLoop(): Promise<void>
   /** Returns event loop statistics since `watchLoop`. */
-  loop(): Promise<LoopStats>
+  loopStats(): Promise<LoopStats>
 }
 
-const probe = join(import.meta.dirname, 'probe.ts')
+const probePath = join(import.meta.dirname, 'probe.ts')
 
-export async function startMeasured(options: AppOptions): Promise<MeasuredApp> {
+export async function startMeasuredApp(options: AppOptions): Promise<MeasuredApp> {
   const folder = await mkdtemp(join(tmpdir(), 'gatehouse-bench-'))
   const socketPath = join(folder, 'probe')
   const app = await startApp({
     ...options,
     env: {
       ...options.env,
-      NODE_OPTIONS: `--disable-warning=ExperimentalWarning --import=${pathToFileURL(probe)} ${options.env?.NODE_OPTIONS ?? ''} ${process.env.GATEHOUSE_BENCH_NODE_OPTIONS ?? ''}`,
+      NODE_OPTIONS: `--disable-warning=ExperimentalWarning --import=${pathToFileURL(probePath)} ${options.env?.NODE_OPTIONS ?? ''} ${process.env.GATEHOUSE_BENCH_NODE_OPTIONS ?? ''}`,
       GATEHOUSE_BENCH_PROBE: socketPath,
     },
   })
@@ -35,7 +35,7 @@ export async function startMeasured(options: AppOptions): Promise<MeasuredApp> {
     ...app,
     memory: async () => (await queryProbe(socketPath, 'memory')) as MemoryStats,
     watchLoop: async () => void (await queryProbe(socketPath, 'watch')),
-    loop: async () => (await queryProbe(socketPath, 'loop')) as LoopStats,
+    loopStats: async () => (await queryProbe(socketPath, 'loop')) as LoopStats,
     stop: async () => {
       await app.stop()
       await rm(folder, { recursive: true, force: true })

@@ -25,68 +25,68 @@ export async function benchRecovery(): Promise<void> {
 
 async function measure(cluster: Cluster, proxy: FaultProxy): Promise<void> {
   await cluster.load({ kind: 'configmaps', count: 1000, namespace: 'recovery' })
-  const product = await startGatehouse({ kubeconfig: proxy.kubeconfig })
+  const gatehouse = await startGatehouse({ kubeconfig: proxy.kubeconfig })
   try {
-    const { id } = await product.openContext()
-    const view = product.client.open('tables.view', tableViewParams(id, configMaps))
+    const { id } = await gatehouse.openContext()
+    const view = gatehouse.client.open('tables.view', tableViewParams(id, configMaps))
     await view.until(isLive)
     let createdCount = 0
-    const change = async (): Promise<void> => {
+    const createConfigMap = async (): Promise<void> => {
       const name = `made-${++createdCount}`
       const { code, stderr } = await cluster.kubectl(['create', 'configmap', name, '-n', 'recovery'])
       if (code !== 0) throw new Error(stderr)
     }
-    const total = view.value?.total ?? 0
+    const initialTotal = view.value?.total ?? 0
     /** Waits until the view is live and includes every object created so far. */
-    const timeRecovery = async (since: number): Promise<number> => {
-      await view.until(frame => isLive(frame) && frame.total === total + createdCount, 60_000)
-      return performance.now() - since
+    const timeRecovery = async (startedAt: number): Promise<number> => {
+      await view.until(frame => isLive(frame) && frame.total === initialTotal + createdCount, 60_000)
+      return performance.now() - startedAt
     }
-    let since = performance.now()
+    let startedAt = performance.now()
     await proxy.cut()
-    await change()
-    report('recovery.cut.live-again', await timeRecovery(since), 'ms', maxRecoveryMs)
+    await createConfigMap()
+    report('recovery.cut.live-again', await timeRecovery(startedAt), 'ms', maxRecoveryMs)
 
     const path = '^/api/v1/configmaps'
-    const unavailable = await proxy.addFault({ action: 'status', status: 503, match: { path } })
+    const unavailableFault = await proxy.addFault({ action: 'status', status: 503, match: { path } })
     await proxy.cut()
-    since = performance.now()
+    startedAt = performance.now()
     await view.until(frame => frame.sources[0]?.status.phase === 'stale', 30_000)
-    report('recovery.cut.shown-as-stale', performance.now() - since, 'ms', '2000')
-    await proxy.clearFaults(unavailable)
+    report('recovery.cut.shown-as-stale', performance.now() - startedAt, 'ms', '2000')
+    await proxy.clearFaults(unavailableFault)
     await view.until(isLive, 60_000)
 
     await pause(1000)
-    since = performance.now()
-    const gone = await proxy.addFault({
+    startedAt = performance.now()
+    const goneFault = await proxy.addFault({
       action: 'gone-event',
       match: { path, watch: true },
       open: true,
       count: 1,
     })
-    await change()
-    report('recovery.expired.live-again', await timeRecovery(since), 'ms', maxRecoveryMs)
-    await proxy.clearFaults(gone)
+    await createConfigMap()
+    report('recovery.expired.live-again', await timeRecovery(startedAt), 'ms', maxRecoveryMs)
+    await proxy.clearFaults(goneFault)
 
     await pause(1000)
-    since = performance.now()
+    startedAt = performance.now()
     await proxy.stall()
     await view.until(frame => frame.sources[0]?.status.phase === 'stale', 30_000)
-    report('recovery.silence.shown-as-stale', performance.now() - since, 'ms', '12000')
-    await change()
+    report('recovery.silence.shown-as-stale', performance.now() - startedAt, 'ms', '12000')
+    await createConfigMap()
     await proxy.resume()
-    since = performance.now()
-    report('recovery.silence.live-again', await timeRecovery(since), 'ms', maxRecoveryMs)
+    startedAt = performance.now()
+    report('recovery.silence.live-again', await timeRecovery(startedAt), 'ms', maxRecoveryMs)
 
     await pause(1000)
-    process.kill(product.app.pid, 'SIGSTOP')
+    process.kill(gatehouse.app.pid, 'SIGSTOP')
     await pause(suspendMs)
     await proxy.cut()
-    await change()
-    process.kill(product.app.pid, 'SIGCONT')
-    since = performance.now()
-    report('recovery.sleep.live-again', await timeRecovery(since), 'ms', maxRecoveryMs)
+    await createConfigMap()
+    process.kill(gatehouse.app.pid, 'SIGCONT')
+    startedAt = performance.now()
+    report('recovery.sleep.live-again', await timeRecovery(startedAt), 'ms', maxRecoveryMs)
   } finally {
-    await product.stop()
+    await gatehouse.stop()
   }
 }

@@ -47,7 +47,7 @@ import { benchViolations } from './violations.ts'
 import { benchWatches } from './watches.ts'
 import { benchYaml } from './yaml.ts'
 
-const benches: Readonly<Record<string, () => Promise<void>>> = {
+const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   bundle: benchBundle,
   yaml: benchYaml,
   edit: benchEdit,
@@ -94,10 +94,12 @@ const { values } = parseArgs({
     gate: { type: 'boolean', default: false },
   },
 })
-const selected = values.only === '' ? Object.keys(benches) : values.only.split(',')
-const unknown = selected.filter(name => !Object.hasOwn(benches, name))
-if (unknown.length > 0) {
-  console.error(`Unknown benchmark: ${unknown.join(', ')}. Available: ${Object.keys(benches).join(', ')}.`)
+const selected = values.only === '' ? Object.keys(benchmarks) : values.only.split(',')
+const unknownNames = selected.filter(name => !Object.hasOwn(benchmarks, name))
+if (unknownNames.length > 0) {
+  console.error(
+    `Unknown benchmark: ${unknownNames.join(', ')}. Available: ${Object.keys(benchmarks).join(', ')}.`,
+  )
   process.exit(2)
 }
 const runs = Number(values.runs)
@@ -111,7 +113,7 @@ console.log(`${availableParallelism()} cores; load before the first benchmark ${
 for (const name of Array.from({ length: runs }, () => selected).flat()) {
   const start = performance.now()
   try {
-    await benches[name]?.()
+    await benchmarks[name]?.()
   } catch (error) {
     if (error instanceof ClusterUnavailableError) console.log(`${name}: skipped. ${error.message}`)
     else {
@@ -125,17 +127,17 @@ if (runs > 1) {
   console.log(`Medians of ${runs} runs:`)
   reportMedians()
 }
-const missed = getFigures().filter(isMissed)
+const missed = getFigures().filter(missesLimit)
 for (const { id, value, unit, must } of missed) console.log(`misses: ${id} is ${value} ${unit}, must ${must}`)
 console.log(
   `${getFigures().length} figures, ${missed.length} beyond their bound; ${failures.length} benchmarks failed`,
 )
 if (values.json)
   console.log(JSON.stringify({ load, figures: getFigures(), missed: missed.map(({ id }) => id) }))
-const blocking = values.gate ? missed.filter(({ unit }) => unit !== 'ms' && unit !== '%') : []
-process.exit(failures.length + blocking.length === 0 ? 0 : 1)
+const gateFailures = values.gate ? missed.filter(({ unit }) => unit !== 'ms' && unit !== '%') : []
+process.exit(failures.length + gateFailures.length === 0 ? 0 : 1)
 
-function isMissed({ value, must }: Figure): boolean {
+function missesLimit({ value, must }: Figure): boolean {
   // `must` is the limit, or `report` if there is none. The comparison is negated so that NaN fails.
   return must !== 'report' && !(value <= Number(must))
 }

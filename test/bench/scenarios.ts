@@ -26,8 +26,8 @@ export async function benchScenarios(): Promise<void> {
       env: { NO_COLOR: '1', GATEHOUSE_SOAK: '1' },
     })
     for (const [id, lines] of Map.groupBy(output.matchAll(figureLine), ([, id = '']) => id)) {
-      const [, , , unit = '', bound] = lines[0] ?? []
-      report(id, Math.max(...lines.map(([, , value]) => Number(value))), unit, bound)
+      const [, , , unit = '', limit] = lines[0] ?? []
+      report(id, Math.max(...lines.map(([, , value]) => Number(value))), unit, limit)
     }
     if (code !== 0) throw new Error(`${tool} failed:\n${output.slice(-4000)}`)
   }

@@ -2,14 +2,14 @@ import type { Browser, Page } from '@playwright/test'
 import { measureGrid, renderBaselineGrid } from './baselineGrid.ts'
 import { launchBrowser, openPage, pause, showPods } from './browser.ts'
 import { percentile, report } from './figures.ts'
-import { type Folder, startFakeCluster, startMeasured, withFolder } from './product.ts'
+import { type Folder, startFakeCluster, startMeasuredApp, withFolder } from './product.ts'
 
 const lists = [
   { count: 10_000, metrics: 0 },
   { count: 10_000, metrics: 1 },
   { count: 100_000, metrics: 0 },
 ] as const
-const pages = 120
+const pageCount = 120
 /** One frame at 60 fps, allowing for timer rounding. */
 const frameBudgetMs = 17
 /** The allowed paging cost relative to the baseline grid, which has no usage bars or sparklines. */
@@ -29,14 +29,14 @@ export function benchScroll(): Promise<void> {
 
 async function measureSizes(folder: Folder): Promise<void> {
   const browser = await launchBrowser()
-  const costs: number[] = []
+  const cpuTimes: number[] = []
   try {
-    for (const list of lists) costs.push(await measure(browser, folder, list))
+    for (const list of lists) cpuTimes.push(await measure(browser, folder, list))
   } finally {
     await browser.close()
   }
   // Compares 100,000 rows with 10,000. A ratio of 1 means that paging cost does not depend on list size.
-  report('scroll.growth', (costs[2] ?? 0) / (costs[0] ?? 1), 'times')
+  report('scroll.growth', (cpuTimes[2] ?? 0) / (cpuTimes[0] ?? 1), 'times')
 }
 
 async function measure(
@@ -47,7 +47,7 @@ async function measure(
   const id = metrics === 1 ? `scroll.${count}.metrics` : `scroll.${count}`
   const cluster = await startFakeCluster(count, 0, { metrics })
   const kubeconfig = await folder.kubeconfig(id, [{ name: 'crowd', server: cluster.server }])
-  const app = await startMeasured({ kubeconfig })
+  const app = await startMeasuredApp({ kubeconfig })
   const page = await openPage(browser)
   try {
     await showPods(page, app.url, kubeconfig, count)
@@ -105,11 +105,11 @@ export async function pageThrough(page: Page): Promise<PagingStats> {
     return (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN) * 1000
   }
   const before = await busyMs()
-  for (let index = 0; index < pages; index++) {
+  for (let index = 0; index < pageCount; index++) {
     await page.keyboard.press('PageDown')
     await pause(30)
   }
-  const cpuMs = ((await busyMs()) - before) / pages
+  const cpuMs = ((await busyMs()) - before) / pageCount
   const { frames, longTasks } = await page.evaluate(() => window.bench)
   await session.detach()
   return { frames, longTasks: longTasks.length, cpuMs }
@@ -118,14 +118,14 @@ export async function pageThrough(page: Page): Promise<PagingStats> {
 /** Measures from the key press until the last row is painted. */
 async function jumpToEnd(page: Page, count: number): Promise<number> {
   const lastRowPaint = page.evaluate(
-    last =>
+    lastRowIndex =>
       window.bench.painted(() => {
-        const row = document.querySelector(`[data-view-active] [role="row"][aria-rowindex="${last}"]`)
+        const row = document.querySelector(`[data-view-active] [role="row"][aria-rowindex="${lastRowIndex}"]`)
         return (row?.querySelector('[role="gridcell"]')?.textContent ?? '') !== ''
       }),
     count + 1,
   )
   await page.keyboard.press('G')
-  const painted = await lastRowPaint
-  return painted - (await page.evaluate(() => window.bench.lastInput))
+  const paintedAt = await lastRowPaint
+  return paintedAt - (await page.evaluate(() => window.bench.lastInput))
 }

@@ -4,7 +4,7 @@ import { mapConcurrent } from '#shared/async/index.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { report, reportSpread } from './figures.ts'
-import { startMeasured } from './product.ts'
+import { startMeasuredApp } from './product.ts'
 
 const kindCount = 150
 const podCount = 25_000
@@ -18,13 +18,13 @@ export async function benchSearch(): Promise<void> {
   const cluster = await startCluster()
   try {
     await populate(cluster)
-    const kinds = await listableKinds(cluster)
+    const kinds = await listSearchableKinds(cluster)
     // The first run fills the API server's caches for both clients.
     await timeKubectl(cluster, kinds)
     const kubectl = await timeKubectl(cluster, kinds)
     report('search.kinds', kinds.length, 'kinds')
     report('search.kubectl', kubectl.ms, 'ms')
-    report('search.kubectl-objects', kubectl.objects, 'objects')
+    report('search.kubectl-objects', kubectl.objectCount, 'objects')
     await measure(cluster, kubectl.ms)
   } finally {
     await cluster.stop()
@@ -32,7 +32,7 @@ export async function benchSearch(): Promise<void> {
 }
 
 async function measure(cluster: Cluster, kubectlMs: number): Promise<void> {
-  const app = await startMeasured({ kubeconfig: cluster.kubeconfig })
+  const app = await startMeasuredApp({ kubeconfig: cluster.kubeconfig })
   const client = await connectClient(app.url)
   try {
     const context = await openContext(client)
@@ -53,13 +53,13 @@ async function measure(cluster: Cluster, kubectlMs: number): Promise<void> {
     report('search.complete-to-kubectl', completeMs / kubectlMs, 'ratio', '0.2')
     const durations: number[] = []
     for (const text of Array.from({ length: 5 }, () => queries).flat()) {
-      const sent = performance.now()
+      const sentAt = performance.now()
       stream.update(text)
       await stream.until(results => results.text === text)
-      durations.push(performance.now() - sent)
+      durations.push(performance.now() - sentAt)
     }
     reportSpread('search.later-query', durations, '50', 'p95')
-    report('search.longest-task', (await app.loop()).longestTask, 'ms', '20')
+    report('search.longest-task', (await app.loopStats()).longestTask, 'ms', '20')
     report('search.index-memory', ((await app.memory()).live - before.live) / 1e6, 'MB')
   } finally {
     client.close()
@@ -75,7 +75,7 @@ async function openContext(client: Client): Promise<string> {
   return context
 }
 
-async function listableKinds(cluster: Cluster): Promise<readonly string[]> {
+async function listSearchableKinds(cluster: Cluster): Promise<readonly string[]> {
   const { stdout } = await cluster.kubectl(['api-resources', '--verbs=list', '-o', 'name'])
   return stdout.split('\n').filter(name => name !== '' && !/^(events|componentstatuses)\b/.test(name))
 }
@@ -83,16 +83,16 @@ async function listableKinds(cluster: Cluster): Promise<readonly string[]> {
 async function timeKubectl(
   cluster: Cluster,
   kinds: readonly string[],
-): Promise<{ ms: number; objects: number }> {
+): Promise<{ ms: number; objectCount: number }> {
   const start = performance.now()
   const { stdout, stderr, code } = await cluster.kubectl(['get', kinds.join(','), '-A', '--no-headers'])
   const ms = performance.now() - start
   if (code !== 0) throw new Error(`kubectl failed: ${stderr}`)
-  return { ms, objects: stdout.split('\n').filter(line => line !== '').length }
+  return { ms, objectCount: stdout.split('\n').filter(line => line !== '').length }
 }
 
 async function populate(cluster: Cluster): Promise<void> {
-  const crdCount = kindCount - (await listableKinds(cluster)).length
+  const crdCount = kindCount - (await listSearchableKinds(cluster)).length
   await cluster.apply(Array.from({ length: crdCount }, (_, index) => widgetCrd(index)).join('\n---\n'))
   await cluster.seed({ count: podCount, namespaces })
   for (const kind of loadedKinds) await cluster.load({ kind, count: objectsPerLoadedKind, namespace: 'load' })

@@ -7,10 +7,10 @@ import { type Client, connectClient } from '../client/index.ts'
 import { isLive, tableViewParams } from '../live/runningApp.ts'
 import { createLargeStore } from '../support/simulator/largeCluster.ts'
 import { report } from './figures.ts'
-import { startMeasured, withFolder } from './product.ts'
+import { startMeasuredApp, withFolder } from './product.ts'
 
 const podCount = 50_000
-const megabyte = 1024 * 1024
+const mebibyte = 1024 * 1024
 const timeoutMs = 180_000
 
 /** Measures loading, listing and canceling a 50,000-pod `kubectl get pods -A -o json` snapshot. */
@@ -18,34 +18,34 @@ export function benchSnapshot(): Promise<void> {
   return withFolder(async folder => {
     const file = join(folder.path, 'pods.json')
     await writePods(file)
-    report('dump.size', (await stat(file)).size / megabyte, 'MiB', 'report')
-    const app = await startMeasured({})
+    report('dump.size', (await stat(file)).size / mebibyte, 'MiB', 'report')
+    const app = await startMeasuredApp({})
     try {
       const client = await connectClient(app.url)
       const { context } = await client.call('snapshots.add', { paths: [file] })
       const status = client.open('snapshots.list', {})
-      const untilPhase = (predicate: (phase: SnapshotPhase) => boolean) =>
+      const waitForPhase = (predicate: (phase: SnapshotPhase) => boolean) =>
         status.until(
           list => list.some(snapshot => snapshot.context === context && predicate(snapshot.status)),
           timeoutMs,
         )
-      const idle = (await peakBytes(app.pid)) / megabyte
+      const idleMiB = (await readPeakBytes(app.pid)) / mebibyte
       await app.watchLoop()
       const start = performance.now()
       await client.call('contexts.open', { context })
-      await untilPhase(({ phase }) => phase === 'ready')
+      await waitForPhase(({ phase }) => phase === 'ready')
       report('dump.read', (performance.now() - start) / 1000, 's', '60')
-      const { longestTask, longestDelay } = await app.loop()
+      const { longestTask, longestDelay } = await app.loopStats()
       report('dump.main-thread.longest-task', longestTask, 'ms', '50')
       report('dump.main-thread.longest-delay', longestDelay, 'ms')
-      report('dump.memory.peak', (await peakBytes(app.pid)) / megabyte - idle, 'MiB', '600')
+      report('dump.memory.peak', (await readPeakBytes(app.pid)) / mebibyte - idleMiB, 'MiB', '600')
       await listPods(client, context)
       await client.call('contexts.close', { context })
       await client.call('contexts.open', { context })
-      await untilPhase(phase => phase.phase === 'reading' && phase.objects > podCount / 5)
+      await waitForPhase(phase => phase.phase === 'reading' && phase.objectCount > podCount / 5)
       const cancelStart = performance.now()
       await client.call('contexts.close', { context })
-      await untilPhase(({ phase }) => phase === 'closed')
+      await waitForPhase(({ phase }) => phase === 'closed')
       report('dump.cancel', performance.now() - cancelStart, 'ms', '500')
       client.close()
     } finally {
@@ -68,7 +68,7 @@ async function listPods(client: Client, context: string): Promise<void> {
 }
 
 /** Returns the process's peak resident memory. */
-async function peakBytes(pid: number): Promise<number> {
+async function readPeakBytes(pid: number): Promise<number> {
   const status = await readFile(`/proc/${pid}/status`, 'utf8')
   return Number(/^VmHWM:\s+(\d+) kB$/m.exec(status)?.[1] ?? Number.NaN) * 1024
 }

@@ -28,11 +28,11 @@ async function measureStartup(folder: Folder): Promise<void> {
     for (let run = 0; run < runs; run++) results.push(await startOnce(kubeconfig))
     reportSpread(
       `${id}.engine`,
-      results.map(({ engine }) => engine),
+      results.map(({ engineMs }) => engineMs),
     )
     reportSpread(
       `${id}.usable`,
-      results.map(({ usable }) => usable),
+      results.map(({ usableMs }) => usableMs),
       '1200',
     )
   }
@@ -40,8 +40,8 @@ async function measureStartup(folder: Folder): Promise<void> {
 
 /** Milliseconds until the URL is printed and until rows are painted. */
 interface StartupTimes {
-  readonly engine: number
-  readonly usable: number
+  readonly engineMs: number
+  readonly usableMs: number
 }
 
 async function startOnce(kubeconfig: string | undefined): Promise<StartupTimes> {
@@ -50,12 +50,12 @@ async function startOnce(kubeconfig: string | undefined): Promise<StartupTimes> 
     const page = await openPage(browser)
     const start = Date.now()
     const app = await startApp(kubeconfig === undefined ? {} : { kubeconfig })
-    const engine = Date.now() - start
+    const engineMs = Date.now() - start
     await page.goto(app.url, { waitUntil: 'commit' })
-    const painted = await (kubeconfig === undefined ? waitForOverview(page) : waitForRows(page, '', null))
-    const origin = await page.evaluate(() => performance.timeOrigin)
+    const paintedAt = await (kubeconfig === undefined ? waitForOverview(page) : waitForRows(page, '', null))
+    const timeOrigin = await page.evaluate(() => performance.timeOrigin)
     await app.stop()
-    return { engine, usable: origin + painted - start }
+    return { engineMs, usableMs: timeOrigin + paintedAt - start }
   } finally {
     await browser.close()
   }

@@ -4,7 +4,7 @@ import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types
 import { type KubeObject, parseApiVersion, type ResourceInfo } from '#shared/kube/index.ts'
 import { percentile, report } from './figures.ts'
 
-const group = 'admissionregistration.k8s.io/v1'
+const apiVersion = 'admissionregistration.k8s.io/v1'
 const generate = <T>(count: number, make: (n: number) => T): T[] =>
   Array.from({ length: count }, (_, n) => make(n))
 
@@ -19,7 +19,7 @@ const meta = (name: string) => ({ name, uid: name, resourceVersion: '1' })
 /** Half of the webhooks match the object, and a quarter of those use a match condition. */
 const webhooks = (kind: 'Mutating' | 'Validating'): readonly KubeObject[] =>
   generate(20, n => ({
-    apiVersion: group,
+    apiVersion,
     kind: `${kind}WebhookConfiguration`,
     metadata: meta(`${kind}-${n}`),
     webhooks: generate(5, index => ({
@@ -36,7 +36,7 @@ const webhooks = (kind: 'Mutating' | 'Validating'): readonly KubeObject[] =>
 
 const policies: readonly KubeObject[] = generate(50, n => [
   {
-    apiVersion: group,
+    apiVersion,
     kind: 'ValidatingAdmissionPolicy',
     metadata: meta(`p${n}`),
     spec: {
@@ -53,7 +53,7 @@ const policies: readonly KubeObject[] = generate(50, n => [
     },
   },
   {
-    apiVersion: group,
+    apiVersion,
     kind: 'ValidatingAdmissionPolicyBinding',
     metadata: meta(`p${n}-b`),
     spec: { policyName: `p${n}`, validationActions: ['Deny'] },
@@ -68,9 +68,17 @@ const objects: readonly KubeObject[] = [
 ]
 
 const resources: readonly ResourceInfo[] = generate(150, n => ({
-  group: n === 0 ? '' : `g${n % 12}.example.com`, version: 'v1', singular: '', shortNames: [], categories: [],
-  resource: n === 0 ? 'configmaps' : `things${n}`, kind: n === 0 ? 'ConfigMap' : `Thing${n}`,
-  namespaced: true, verbs: [], preferred: true, subresources: [],
+  group: n === 0 ? '' : `g${n % 12}.example.com`,
+  version: 'v1',
+  singular: '',
+  shortNames: [],
+  categories: [],
+  resource: n === 0 ? 'configmaps' : `things${n}`,
+  kind: n === 0 ? 'ConfigMap' : `Thing${n}`,
+  namespaced: true,
+  verbs: [],
+  preferred: true,
+  subresources: [],
 }))
 
 const validations = (object: string, n: number): readonly object[] => [
@@ -79,7 +87,7 @@ const validations = (object: string, n: number): readonly object[] => [
 ]
 
 const engineWebhook = (configuration: string, name: string, path: string): KubeObject => ({
-  apiVersion: group,
+  apiVersion,
   kind: 'ValidatingWebhookConfiguration',
   metadata: meta(configuration),
   webhooks: [
@@ -93,17 +101,17 @@ const engineWebhook = (configuration: string, name: string, path: string): KubeO
   ],
 })
 
-const kyvernoWebhooks = 'kyverno-resource-validating-webhook-cfg'
+const kyvernoConfigurationName = 'kyverno-resource-validating-webhook-cfg'
 
 /** 50 native policies, of which half match, and 250 engine policies that all match. */
-const mixed: readonly KubeObject[] = [
+const mixedPolicyObjects: readonly KubeObject[] = [
   ...objects.filter(({ webhooks }) => webhooks === undefined),
   engineWebhook(
-    kyvernoWebhooks,
+    kyvernoConfigurationName,
     'vpol.validate.kyverno.svc-fail',
     `/vpol/${generate(100, n => `v${n}`).join('/')}`,
   ),
-  engineWebhook(`${kyvernoWebhooks}-legacy`, 'validate.kyverno.svc-fail', '/validate/fail'),
+  engineWebhook(`${kyvernoConfigurationName}-legacy`, 'validate.kyverno.svc-fail', '/validate/fail'),
   engineWebhook('gatekeeper', 'validation.gatekeeper.sh', '/v1/admit'),
   ...generate(100, n => ({
     apiVersion: 'policies.kyverno.io/v1',
@@ -166,7 +174,11 @@ function createCluster(items: readonly KubeObject[]): ClusterState {
 }
 
 const request: TraceRequest = {
-  operation: 'CREATE', verb: 'create', subresource: '', namespace: 'shop', name: 'a',
+  operation: 'CREATE',
+  verb: 'create',
+  subresource: '',
+  namespace: 'shop',
+  name: 'a',
   resource: { group: '', version: 'v1', resource: 'configmaps' },
   kind: { group: '', version: 'v1', kind: 'ConfigMap' },
   object: {
@@ -185,17 +197,19 @@ const request: TraceRequest = {
 /** Times tracing one object against 200 webhooks and 50 policies, and against 300 mixed CEL policies. */
 export async function benchTrace(): Promise<void> {
   measure('admission.trace.200x50', createCluster(objects), 0)
-  measure('admission.trace.300mixed', createCluster(mixed), 250)
+  measure('admission.trace.300mixed', createCluster(mixedPolicyObjects), 250)
 }
 
-function measure(id: string, cluster: ClusterState, engineRules: number): void {
+function measure(id: string, cluster: ClusterState, engineRuleCount: number): void {
   const compiled = new CompiledPolicies()
   const start = performance.now()
   const { steps } = traceRequest(request, cluster, { compiled })
   report(`${id}.cold`, performance.now() - start, 'ms')
-  const passed = steps.flatMap(({ children = [] }) => children).filter(({ outcome }) => outcome === 'passed')
-  if (passed.length !== engineRules)
-    throw new Error(`${passed.length} of ${engineRules} engine rules passed.`)
+  const passedSteps = steps
+    .flatMap(({ children = [] }) => children)
+    .filter(({ outcome }) => outcome === 'passed')
+  if (passedSteps.length !== engineRuleCount)
+    throw new Error(`${passedSteps.length} of ${engineRuleCount} engine rules passed.`)
   const times: number[] = []
   for (let round = 0; round < 60; round++) {
     const before = performance.now()

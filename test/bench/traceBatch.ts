@@ -7,7 +7,7 @@ import { runCli } from '../support/cli.ts'
 import { report } from './figures.ts'
 
 const namespaces = Array.from({ length: 10 }, (_, index) => `team-${index}`)
-const admission = 'admissionregistration.k8s.io/v1'
+const admissionApiVersion = 'admissionregistration.k8s.io/v1'
 const toYaml = (objects: readonly object[]): string =>
   objects.map(object => stringify(object, { aliasDuplicateObjects: false })).join('---\n')
 
@@ -15,7 +15,9 @@ const setup: readonly object[] = [
   ...namespaces.map(name => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })),
   ...Array.from({ length: 20 }, (_, index) => `policy-${index}`).flatMap(name => [
     {
-      apiVersion: admission, kind: 'ValidatingAdmissionPolicy', metadata: { name },
+      apiVersion: admissionApiVersion,
+      kind: 'ValidatingAdmissionPolicy',
+      metadata: { name },
       spec: {
         matchConstraints: {
           resourceRules: [
@@ -26,7 +28,9 @@ const setup: readonly object[] = [
       },
     },
     {
-      apiVersion: admission, kind: 'ValidatingAdmissionPolicyBinding', metadata: { name },
+      apiVersion: admissionApiVersion,
+      kind: 'ValidatingAdmissionPolicyBinding',
+      metadata: { name },
       spec: { policyName: name, validationActions: ['Deny'] },
     },
   ]),
@@ -44,7 +48,9 @@ function documents(count: number): readonly object[] {
       { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { level: 'info' } },
       { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 80 }] } },
       {
-        apiVersion: 'apps/v1', kind: 'Deployment', metadata,
+        apiVersion: 'apps/v1',
+        kind: 'Deployment',
+        metadata,
         spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod } },
       },
     ]
@@ -63,7 +69,7 @@ export async function benchTraceBatch(): Promise<void> {
       process.on('exit', () => fs.writeSync(2, fs.readFileSync('/proc/self/status')))`,
     )
     const env = { NODE_OPTIONS: `--import=${pathToFileURL(probe)}` }
-    const trace = async (count: number): Promise<number> => {
+    const timeTrace = async (count: number): Promise<number> => {
       await writeFile(file, toYaml(documents(count)))
       const start = performance.now()
       const args = ['trace', '-f', file, '--kubeconfig', cluster.kubeconfig]
@@ -79,16 +85,16 @@ export async function benchTraceBatch(): Promise<void> {
       )
       return seconds
     }
-    const small = await trace(100)
-    const large = await trace(1000)
+    const smallSeconds = await timeTrace(100)
+    const largeSeconds = await timeTrace(1000)
     const start = performance.now()
     const { code, stderr } = await cluster.kubectl(['create', '--dry-run=server', '-f', file])
-    const kubectl = (performance.now() - start) / 1000
+    const kubectlSeconds = (performance.now() - start) / 1000
     if (code !== 0) throw new Error(`kubectl exited with ${code}: ${stderr}`)
-    report('trace.batch.1000.kubectl', kubectl, 's')
-    report('trace.batch.1000.ratio', large / kubectl, 'times', '2')
+    report('trace.batch.1000.kubectl', kubectlSeconds, 's')
+    report('trace.batch.1000.ratio', largeSeconds / kubectlSeconds, 'times', '2')
     // The large run has ten times as many documents, so a ratio of 10 means linear growth.
-    report('trace.batch.growth', large / small, 'times', '10')
+    report('trace.batch.growth', largeSeconds / smallSeconds, 'times', '10')
   } finally {
     await cluster.stop()
   }

@@ -32,11 +32,11 @@ const visibleRows = 45
 window.naive = { bytes: 0, rows: 0 }
 const pods = new Map<string, Pod>()
 
-async function readAll(): Promise<string> {
-  let next = ''
+async function listPods(): Promise<string> {
+  let continueToken = ''
   let version = ''
   do {
-    const response = await fetch(`/api/v1/pods?limit=500&continue=${encodeURIComponent(next)}`)
+    const response = await fetch(`/api/v1/pods?limit=500&continue=${encodeURIComponent(continueToken)}`)
     const text = await response.text()
     window.naive.bytes += text.length
     const page = JSON.parse(text) as {
@@ -44,22 +44,22 @@ async function readAll(): Promise<string> {
       items: Pod[]
     }
     for (const pod of page.items) pods.set(pod.metadata.uid, pod)
-    next = page.metadata.continue ?? ''
+    continueToken = page.metadata.continue ?? ''
     version = page.metadata.resourceVersion
-  } while (next !== '')
+  } while (continueToken !== '')
   return version
 }
 
 async function watch(version: string, onChange: () => void): Promise<void> {
   const response = await fetch(`/api/v1/pods?watch=1&resourceVersion=${version}`)
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader()
-  let rest = ''
+  let partialLine = ''
   for (;;) {
     const { value, done } = (await reader?.read()) ?? { value: undefined, done: true }
     if (done || value === undefined) return
     window.naive.bytes += value.length
-    const lines = (rest + value).split('\n')
-    rest = lines.pop() ?? ''
+    const lines = (partialLine + value).split('\n')
+    partialLine = lines.pop() ?? ''
     for (const line of lines) {
       const { type, object } = JSON.parse(line) as { type: string; object: Pod }
       if (type === 'DELETED') pods.delete(object.metadata.uid)
@@ -71,8 +71,8 @@ async function watch(version: string, onChange: () => void): Promise<void> {
 
 function List() {
   const [rows, setRows] = useState<readonly Pod[]>([])
-  const [top, setTop] = useState(0)
-  const [active, setActive] = useState(0)
+  const [scrollTop, setScrollTop] = useState(0)
+  const [activeIndex, setActiveIndex] = useState(0)
   useEffect(() => {
     let isScheduled = false
     const onChange = (): void => {
@@ -84,25 +84,25 @@ function List() {
         setRows([...pods.values()].sort((a, b) => a.metadata.name.localeCompare(b.metadata.name)))
       })
     }
-    void readAll().then(version => {
+    void listPods().then(version => {
       onChange()
       return watch(version, onChange)
     })
   }, [])
-  const first = Math.floor(top / rowHeight)
+  const first = Math.floor(scrollTop / rowHeight)
   return createElement(
     'div',
     {
       className: 'list',
       tabIndex: 0,
-      onScroll: (event: { currentTarget: HTMLElement }) => setTop(event.currentTarget.scrollTop),
+      onScroll: (event: { currentTarget: HTMLElement }) => setScrollTop(event.currentTarget.scrollTop),
       onKeyDown: (event: { key: string; currentTarget: HTMLElement; preventDefault(): void }) => {
         const step =
           event.key === 'j' ? 1 : event.key === 'k' ? -1 : event.key === 'PageDown' ? visibleRows - 8 : 0
         if (step === 0) return
         event.preventDefault()
-        const next = Math.max(0, active + step)
-        setActive(next)
+        const next = Math.max(0, activeIndex + step)
+        setActiveIndex(next)
         const bottom = event.currentTarget.scrollTop + event.currentTarget.clientHeight
         if ((next + 1) * rowHeight > bottom) event.currentTarget.scrollTop += step * rowHeight
       },
@@ -115,7 +115,7 @@ function List() {
           'div',
           {
             key: pod.metadata.uid,
-            className: first + index === active ? 'row active' : 'row',
+            className: first + index === activeIndex ? 'row active' : 'row',
             style: { top: (first + index) * rowHeight },
           },
           cellsOf(pod).map((text, column) => createElement('span', { key: column, className: 'cell' }, text)),

@@ -1,42 +1,42 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { launchBrowser, openPage, pageHeap, pause, waitForRows } from './browser.ts'
+import { launchBrowser, measurePageHeap, openPage, pause, waitForRows } from './browser.ts'
 import { percentile, report } from './figures.ts'
-import { startMeasured, withFolder } from './product.ts'
+import { startMeasuredApp, withFolder } from './product.ts'
 import { pageThrough } from './scroll.ts'
 
 const resultsPerReport = 5
 const megabyte = 1024 * 1024
 
 /** Measures memory and scrolling of the Violations table. Every result fails with a different message. */
-export function benchViolations(results = 50_000): Promise<void> {
+export function benchViolations(resultCount = 50_000): Promise<void> {
   return withFolder(async folder => {
     const file = join(folder.path, 'reports.json')
-    const items = Array.from({ length: results / resultsPerReport }, (_, index) => policyReport(index))
+    const items = Array.from({ length: resultCount / resultsPerReport }, (_, index) => policyReport(index))
     await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
     await using browser = await launchBrowser()
-    const app = await startMeasured({ args: ['--snapshot', file] })
+    const app = await startMeasuredApp({ args: ['--snapshot', file] })
     try {
       // Overview already loads the reports, so the main process is measured before the page opens.
       const mainBefore = (await app.memory()).live
       const page = await openPage(browser)
       await page.goto(app.url)
       await page.waitForURL(/#\/c\//, { timeout: 120_000 })
-      const [context] = /#\/c\/[^/]+/.exec(page.url()) ?? []
-      const show = (view: string): Promise<void> =>
-        page.evaluate(hash => location.assign(hash), `${context}/${view}`)
-      await show('webhooks')
+      const [contextRoute] = /#\/c\/[^/]+/.exec(page.url()) ?? []
+      const openView = (view: string): Promise<void> =>
+        page.evaluate(hash => location.assign(hash), `${contextRoute}/${view}`)
+      await openView('webhooks')
       await pause(3000)
-      const before = mainBefore + (await pageHeap(page))
-      const painted = waitForRows(page, 'Violations', results)
-      await show('audit')
+      const before = mainBefore + (await measurePageHeap(page))
+      const painted = waitForRows(page, 'Violations', resultCount)
+      await openView('audit')
       await painted
       await page.getByRole('grid', { name: 'Violations' }).focus()
       await pause(1000)
       const { frames, longTasks } = await pageThrough(page)
       report('violations.frame.p95', percentile(frames, 0.95), 'ms', '17')
       report('violations.long-tasks', longTasks, 'tasks', '0')
-      const after = (await app.memory()).live + (await pageHeap(page))
+      const after = (await app.memory()).live + (await measurePageHeap(page))
       report('violations.memory', (after - before) / megabyte, 'MB', '100')
     } finally {
       await app.stop()

@@ -24,11 +24,11 @@ async function measureFirstList(cluster: Cluster, name: string, relay: Relay | '
   await using cleanup = new AsyncDisposableStack()
   const gateway = await startGateway(cluster, relay)
   cleanup.defer(gateway.stop)
-  const product: RunningApp = await startGatehouse({ kubeconfig: gateway.kubeconfig })
-  cleanup.defer(product.stop)
+  const gatehouse: RunningApp = await startGatehouse({ kubeconfig: gateway.kubeconfig })
+  cleanup.defer(gatehouse.stop)
   const start = performance.now()
-  const { id } = await product.openContext()
-  await product.client
+  const { id } = await gatehouse.openContext()
+  await gatehouse.client
     .open('tables.view', tableViewParams(id, namespaces))
     .until(frame => isLive(frame) && frame.total > 0)
   report(`watches.${name}.rows`, performance.now() - start, 'ms', '3000')
@@ -36,9 +36,9 @@ async function measureFirstList(cluster: Cluster, name: string, relay: Relay | '
 
 async function measureIdle(cluster: Cluster): Promise<void> {
   await using cleanup = new AsyncDisposableStack()
-  const times: number[] = []
+  const requestTimes: number[] = []
   const gateway = await startGateway(cluster, (upstream, response, url) => {
-    times.push(performance.now())
+    requestTimes.push(performance.now())
     passThrough(upstream, response, url)
   })
   cleanup.defer(gateway.stop)
@@ -50,16 +50,18 @@ async function measureIdle(cluster: Cluster): Promise<void> {
     .stdout
   await openContext(page, gateway.kubeconfig, name.trim())
   await kindLink(page, 'Overview').click()
-  await reportIdle('overview', times)
+  await reportIdle('overview', requestTimes)
   await page.getByRole('navigation', { name: 'Section' }).getByRole('link', { name: 'Usage' }).click()
-  await reportIdle('usage', times)
+  await reportIdle('usage', requestTimes)
 }
 
-async function reportIdle(view: string, times: number[]): Promise<void> {
+async function reportIdle(view: string, requestTimes: number[]): Promise<void> {
   await pause(10_000)
-  times.length = 0
+  requestTimes.length = 0
   await pause(idleMs)
-  const perMinute = times.map(start => times.filter(time => time >= start && time < start + 60_000).length)
+  const perMinute = requestTimes.map(
+    start => requestTimes.filter(time => time >= start && time < start + 60_000).length,
+  )
   report(`watches.idle.${view}.busiest-minute`, Math.max(...perMinute), 'requests', '12')
-  report(`watches.idle.${view}.mean-minute`, (times.length * 60_000) / idleMs, 'requests', '12')
+  report(`watches.idle.${view}.mean-minute`, (requestTimes.length * 60_000) / idleMs, 'requests', '12')
 }

@@ -11,7 +11,7 @@ interface WireTimes {
 }
 
 /** Streams all pods as Table watch events and discards the bytes: a lower bound for any client. */
-export async function readWire(tokenKubeconfig: string): Promise<WireTimes> {
+export async function measureRawWatch(tokenKubeconfig: string): Promise<WireTimes> {
   const config = parse(await readFile(tokenKubeconfig, 'utf8')) as {
     clusters: { cluster: { server: string; 'certificate-authority-data': string } }[]
     users: { user: { token: string } }[]

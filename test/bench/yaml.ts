@@ -21,9 +21,9 @@ export function benchYaml(): Promise<void> {
   const printTimes: number[] = []
   const diffTimes: number[] = []
   for (let run = 0; run < runs; run++) {
-    printTimes.push(timed(() => yamlLines(before)))
+    printTimes.push(measureMs(() => yamlLines(before)))
     diffTimes.push(
-      timed(() => {
+      measureMs(() => {
         const node = compare(before, after)
         listChanges(node)
         foldUnchanged(diffLines(node))
@@ -45,7 +45,7 @@ interface Crd {
   }
 }
 
-function timed(run: () => unknown): number {
+function measureMs(run: () => unknown): number {
   const start = performance.now()
   run()
   return performance.now() - start

@@ -76,7 +76,12 @@ const programs = {
     coldBuildCost: 'the same modules and cache as the cluster',
   },
   // The oldest Kubernetes version that Gatehouse supports.
-  old: { module: join(folder, 'old'), kubernetes: 'v1.31.0', name: 'oldserver', coldBuildCost: '2 GB of build cache' },
+  old: {
+    module: join(folder, 'old'),
+    kubernetes: 'v1.31.0',
+    name: 'oldserver',
+    coldBuildCost: '2 GB of build cache',
+  },
 }
 
 // Sets the version that /version and `kubectl version` report.

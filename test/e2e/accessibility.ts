@@ -27,7 +27,7 @@ declare const axe: typeof Axe & {
   }
 }
 
-interface NewParts {
+interface UncheckedSubtrees {
   readonly elements: ReadonlySet<Element>
   readonly hashes: readonly number[]
 }
@@ -38,25 +38,27 @@ interface ScanResult {
 }
 
 /** Hashes of the DOM subtrees that have already passed in this worker. */
-const passed = new Set<number>()
+const passedSubtreeHashes = new Set<number>()
 
 /** Expects no accessibility violations. Skips subtrees that already passed, except in soak runs. */
 export async function expectAccessible(page: Page): Promise<void> {
   if (!(await page.evaluate(() => 'axe' in window)))
     await page.evaluate(`${axeSource};window.a11y = { contrastCache: new Map(),
-      scan: ${scan}, findUncheckedSubtrees: ${findNewParts}, findContrastCandidates: ${findDoubtfulContrast} };undefined`)
-  const scope = isSoak ? '' : `a11y.findUncheckedSubtrees('${[...passed]}'), a11y.findContrastCandidates(a11y.contrastCache)`
+      scan: ${scan}, findUncheckedSubtrees: ${findUncheckedSubtrees}, findContrastCandidates: ${findContrastCandidates} };undefined`)
+  const scope = isSoak
+    ? ''
+    : `a11y.findUncheckedSubtrees('${[...passedSubtreeHashes]}'), a11y.findContrastCandidates(a11y.contrastCache)`
   const { violations, hashes } = await page.evaluate<ScanResult>(`a11y.scan(${scope})`)
   expect(violations).toEqual([])
-  for (const hash of hashes) passed.add(hash)
+  for (const hash of hashes) passedSubtreeHashes.add(hash)
 }
 
 /** Runs in the page. Checks contrast on `textElements` and other rules on `subtrees` (default: all). */
-async function scan(parts?: NewParts, texts?: ReadonlySet<Element>): Promise<ScanResult> {
-  if (parts?.elements.size === 0 && texts?.size === 0) return { violations: [], hashes: [] }
+async function scan(subtrees?: UncheckedSubtrees, textElements?: ReadonlySet<Element>): Promise<ScanResult> {
+  if (subtrees?.elements.size === 0 && textElements?.size === 0) return { violations: [], hashes: [] }
   // axe's own `include` and `exclude` options cost more time than they save.
   for (const { ruleId } of axe.getRules()) {
-    const scope = ruleId === 'color-contrast' ? texts : parts?.elements
+    const scope = ruleId === 'color-contrast' ? textElements : subtrees?.elements
     if (scope === undefined) continue
     const rule = axe.utils.getRule(ruleId)
     rule.gather = () =>
@@ -67,7 +69,7 @@ async function scan(parts?: NewParts, texts?: ReadonlySet<Element>): Promise<Sca
   // Describing the passed checks would take most of the time.
   const { violations } = await axe.run({ resultTypes: ['violations'] })
   return {
-    hashes: parts?.hashes ?? [],
+    hashes: subtrees?.hashes ?? [],
     violations: violations.map(
       ({ id, nodes }) => `${id}: ${nodes.map(node => node.html.slice(0, 160)).join(' | ')}`,
     ),
@@ -75,8 +77,8 @@ async function scan(parts?: NewParts, texts?: ReadonlySet<Element>): Promise<Sca
 }
 
 /** Runs in the page. A subtree's hash covers its own and its ancestors' tags and attributes, not text. */
-function findNewParts(passedHashes: string): NewParts {
-  const known = new Set(passedHashes.split(',').map(Number))
+function findUncheckedSubtrees(passedHashes: string): UncheckedSubtrees {
+  const seenHashes = new Set(passedHashes.split(',').map(Number))
   const hashes: number[] = []
   const elements = new Set([document.documentElement, ...document.head.children])
   const hashOf = (text: string): number => {
@@ -100,18 +102,18 @@ function findNewParts(passedHashes: string): NewParts {
     return [element.tagName, ...state, ...attributes].join()
   }
   // Some rules compare landmarks, headings and live regions across the page, so every scan includes those.
-  const pageWide =
+  const pageWideSelector =
     'h1,h2,h3,h4,main,nav,aside,header,footer,section,[role=region],[role=dialog],[role=alertdialog]'
-  const visit = (element: Element, ancestors: number): { hash: number; isRequired: boolean } => {
-    const own = hashOf(ancestors + summaryOf(element))
-    const children = [...element.children].map(child => visit(child, own))
+  const visit = (element: Element, ancestorHash: number): { hash: number; isRequired: boolean } => {
+    const elementHash = hashOf(ancestorHash + summaryOf(element))
+    const children = [...element.children].map(child => visit(child, elementHash))
     // A repeated row adds nothing, but a repeated landmark can be a violation.
-    const landmarks = children.filter(child => child.isRequired).length
-    const hash = hashOf([own, landmarks, ...new Set(children.map(child => child.hash))].join())
-    const isRequired = landmarks > 0 || element.matches(pageWide)
-    if (!known.has(hash)) hashes.push(hash)
-    if (!known.has(hash) || isRequired) elements.add(element)
-    known.add(hash)
+    const landmarkCount = children.filter(child => child.isRequired).length
+    const hash = hashOf([elementHash, landmarkCount, ...new Set(children.map(child => child.hash))].join())
+    const isRequired = landmarkCount > 0 || element.matches(pageWideSelector)
+    if (!seenHashes.has(hash)) hashes.push(hash)
+    if (!seenHashes.has(hash) || isRequired) elements.add(element)
+    seenHashes.add(hash)
     return { hash, isRequired }
   }
   visit(document.body, innerWidth)
@@ -122,7 +124,7 @@ function findNewParts(passedHashes: string): NewParts {
  * Runs in the page. Finds text that does not clearly contrast with the backgrounds of its ancestors. axe also
  * finds backgrounds that only overlap the text, but that takes half of a scan.
  */
-function findDoubtfulContrast(verdicts: Map<string, boolean>): ReadonlySet<Element> {
+function findContrastCandidates(contrastCache: Map<string, boolean>): ReadonlySet<Element> {
   const { Color, flattenColors, getContrast } = axe.commons.color
   /** `layers` lists the colors from the bottom to the text. */
   const isReadable = (layers: string): boolean => {
@@ -136,17 +138,19 @@ function findDoubtfulContrast(verdicts: Map<string, boolean>): ReadonlySet<Eleme
     element.matches('input,select,textarea') ||
     [...element.childNodes].some(node => node instanceof Text && node.data.trim() !== '')
   // axe ignores disabled controls, and the invisible select inside each dropdown.
-  const exempt = ':disabled,[aria-disabled=true],[aria-hidden=true] select'
+  const exemptSelector = ':disabled,[aria-disabled=true],[aria-hidden=true] select'
   const transparent = 'rgba(0, 0, 0, 0)'
-  const visit = (element: Element, below: string, isParentFaded: boolean): void => {
+  const visit = (element: Element, parentBackgrounds: string, isParentFaded: boolean): void => {
     const { color, backgroundColor, opacity, display } = getComputedStyle(element)
     if (display === 'none' || opacity === '0') return
-    const backgrounds = backgroundColor === transparent ? below : `${below};${backgroundColor}`
+    const backgrounds =
+      backgroundColor === transparent ? parentBackgrounds : `${parentBackgrounds};${backgroundColor}`
     const isFaded = isParentFaded || opacity !== '1'
     const layers = `${backgrounds};${color}`
-    if (!verdicts.has(layers)) verdicts.set(layers, isReadable(layers))
-    const isClear = verdicts.get(layers) && !isFaded
-    if (!isClear && hasText(element) && element.closest(exempt) === null) candidates.add(element)
+    if (!contrastCache.has(layers)) contrastCache.set(layers, isReadable(layers))
+    const hasGoodContrast = contrastCache.get(layers) && !isFaded
+    if (!hasGoodContrast && hasText(element) && element.closest(exemptSelector) === null)
+      candidates.add(element)
     for (const child of element.children) visit(child, backgrounds, isFaded)
   }
   visit(document.documentElement, transparent, false)

@@ -22,7 +22,7 @@ function seedObject(kind: string, resource: string, name: string, fields: object
 }
 
 /** Generates many webhooks and policies. Every tenth one matches Deployments. */
-export function generateAdmissionObjects(webhooks: number, policies: number): readonly SeedObject[] {
+export function generateAdmissionObjects(webhookCount: number, policyCount: number): readonly SeedObject[] {
   const resourceAt = (index: number) => (index % 10 === 0 ? 'deployments' : 'daemonsets')
   const webhook = (index: number) => ({
     name: `w${index}.a-rather-long-name-of-a-webhook.crowd.example`,
@@ -33,7 +33,7 @@ export function generateAdmissionObjects(webhooks: number, policies: number): re
     failurePolicy: 'Ignore',
     timeoutSeconds: 5,
   })
-  const configurations = Array.from({ length: webhooks / 10 }, (_, index) => {
+  const configurations = Array.from({ length: webhookCount / 10 }, (_, index) => {
     const [kind, resource] =
       index % 2 === 0
         ? ['MutatingWebhookConfiguration', 'mutatingwebhookconfigurations']
@@ -41,7 +41,7 @@ export function generateAdmissionObjects(webhooks: number, policies: number): re
     const entries = Array.from({ length: 10 }, (__, offset) => webhook(index * 10 + offset))
     return seedObject(kind ?? '', resource ?? '', `crowd-${index}`, { webhooks: entries })
   })
-  const boundPolicies = Array.from({ length: policies }, (_, index) => [
+  const boundPolicies = Array.from({ length: policyCount }, (_, index) => [
     seedObject('ValidatingAdmissionPolicy', 'validatingadmissionpolicies', `crowd-${index}`, {
       spec: {
         failurePolicy: 'Fail',

@@ -35,7 +35,7 @@ export interface AppOptions {
 /** A running `gatehouse serve`. */
 interface Engine {
   readonly child: ChildProcess
-  readonly ended: Promise<unknown>
+  readonly exited: Promise<unknown>
 }
 
 /** Starts the built app with `gatehouse serve` and an isolated home folder. */
@@ -48,18 +48,18 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
   }
   const url = Promise.withResolvers<string>()
   const findUrl = (output: string): void => {
-    const found = /^(http:\/\/.*)\n/m.exec(output)?.[1]
-    if (found !== undefined) url.resolve(found)
+    const printedUrl = /^(http:\/\/.*)\n/m.exec(output)?.[1]
+    if (printedUrl !== undefined) url.resolve(printedUrl)
   }
   const canReuse = isTestWorker && !isSoak && options.env === undefined && options.cli === undefined
-  const { child, ended } = canReuse
+  const { child, exited } = canReuse
     ? startInReusedProcess(args, { home, env }, findUrl)
     : startInNewProcess(args, { ...options, home, env }, findUrl)
-  void ended.then(code => url.reject(new Error(`The app exited with ${code} before it printed its URL.`)))
-  let stopped: Promise<void> | undefined
+  void exited.then(code => url.reject(new Error(`The app exited with ${code} before it printed its URL.`)))
+  let stopPromise: Promise<void> | undefined
   const stop = async (): Promise<void> => {
     child.kill('SIGTERM')
-    await ended
+    await exited
     if (options.dataFolder === undefined) await rm(home, { recursive: true, force: true })
   }
   return {
@@ -67,7 +67,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
     dataFolder: home,
     pid: child.pid ?? 0,
     // Stop only once, because a reused process may already be running the next engine.
-    stop: () => (stopped ??= stop()),
+    stop: () => (stopPromise ??= stop()),
   }
 }
 
@@ -85,7 +85,7 @@ function startInNewProcess(
     output += text
     onOutput(output)
   })
-  return { child, ended: new Promise(resolve => child.once('close', resolve)) }
+  return { child, exited: new Promise(resolve => child.once('close', resolve)) }
 }
 
 function startInReusedProcess(
@@ -94,11 +94,11 @@ function startInReusedProcess(
   onOutput: (text: string) => void,
 ): Engine {
   const child = acquireHost(options.home)
-  const ended = runInHost(child, args, options, onOutput).then(({ code, stderr }) => {
+  const exited = runInHost(child, args, options, onOutput).then(({ code, stderr }) => {
     process.stderr.write(stderr)
     return code
   })
-  return { child, ended }
+  return { child, exited }
 }
 
 /**
@@ -112,7 +112,7 @@ export function startAppOnStablePort(slot: 0 | 1, options: AppOptions = {}): Pro
 }
 
 /** The content of the app's settings file, or an empty string before the first save. */
-export function savedSettings({ dataFolder }: Pick<App, 'dataFolder'>): Promise<string> {
+export function readSavedSettings({ dataFolder }: Pick<App, 'dataFolder'>): Promise<string> {
   const folder = settingsFolder(isolatedEnv(dataFolder), process.platform)
   return readFile(join(folder, 'settings.json'), 'utf8').catch(() => '')
 }

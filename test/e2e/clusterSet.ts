@@ -39,10 +39,10 @@ export async function startClusterSet(specs: readonly ClusterSpec[]): Promise<Cl
   const folder = await mkdtemp(join(tmpdir(), 'gatehouse-clusters-'))
   const cleanups: (() => Promise<void>)[] = []
   const pool = new ServerPool(folder, cleanups)
-  const entries: Entry[] = []
+  const entries: KubeconfigEntry[] = []
   for (const spec of specs) entries.push({ name: spec.name, ...(await pool.createEntry(spec)) })
   const kubeconfig = join(folder, 'config')
-  const write = (selected: readonly Entry[]) => writeFile(kubeconfig, kubeconfigText(selected))
+  const write = (selected: readonly KubeconfigEntry[]) => writeFile(kubeconfig, kubeconfigText(selected))
   await write(entries)
   return {
     kubeconfig,
@@ -54,13 +54,13 @@ export async function startClusterSet(specs: readonly ClusterSpec[]): Promise<Cl
   }
 }
 
-interface Entry {
+interface KubeconfigEntry {
   readonly name: string
   readonly cluster: object
   readonly user: object
 }
 
-function kubeconfigText(entries: readonly Entry[]): string {
+function kubeconfigText(entries: readonly KubeconfigEntry[]): string {
   return JSON.stringify({
     apiVersion: 'v1',
     kind: 'Config',
@@ -81,7 +81,7 @@ class ServerPool {
     this.#cleanups = cleanups
   }
 
-  async createEntry(spec: ClusterSpec): Promise<Omit<Entry, 'name'>> {
+  async createEntry(spec: ClusterSpec): Promise<Omit<KubeconfigEntry, 'name'>> {
     if ('cluster' in spec) return { cluster: spec.cluster, user: spec.user }
     if ('pods' in spec) return { cluster: { server: await this.#startHealthy(spec.pods) }, user: {} }
     switch (spec.failure) {
@@ -97,8 +97,8 @@ class ServerPool {
     }
   }
 
-  async #startHealthy(pods: number): Promise<string> {
-    const backend = await startFakeCluster(pods)
+  async #startHealthy(podCount: number): Promise<string> {
+    const backend = await startFakeCluster(podCount)
     this.#cleanups.push(() => backend.stop())
     return backend.server
   }
@@ -110,18 +110,20 @@ class ServerPool {
   }
 
   #getPort(failure: FailureMode): Promise<number> {
-    const port = this.#ports.get(failure) ?? this.#listen(failure)
+    const port = this.#ports.get(failure) ?? this.#startFailing(failure)
     this.#ports.set(failure, port)
     return port
   }
 
-  async #listen(failure: FailureMode): Promise<number> {
-    if (failure === 'silent') return this.#open(createServer())
+  async #startFailing(failure: FailureMode): Promise<number> {
+    if (failure === 'silent') return this.#listenOnFreePort(createServer())
     if (failure === 'unauthorized')
-      return this.#open(createHttpServer((_request, response) => sendError(response, 401, 'Unauthorized')))
+      return this.#listenOnFreePort(
+        createHttpServer((_request, response) => sendError(response, 401, 'Unauthorized')),
+      )
     const backend = new URL(await this.#startHealthy(20))
     const [status, reason] = failure === 'denying' ? [403, 'Forbidden'] : [404, 'NotFound']
-    return this.#open(
+    return this.#listenOnFreePort(
       createHttpServer((incoming, response) => {
         if (/^\/api\/v1\/(namespaces\/[^/]+\/)?pods/.test(incoming.url ?? '')) {
           sendError(response, status as number, reason as string)
@@ -148,7 +150,7 @@ class ServerPool {
     )
   }
 
-  async #open(server: NetServer | Server): Promise<number> {
+  async #listenOnFreePort(server: NetServer | Server): Promise<number> {
     const sockets = new Set<Socket>()
     server.on('connection', (socket: Socket) => {
       sockets.add(socket)

@@ -83,10 +83,10 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
     { scope: 'worker' },
   ],
   context: async ({ profile, permissions }, use) => {
-    const before = profile.pages()
+    const existingPages = profile.pages()
     if (permissions !== undefined) await profile.grantPermissions(permissions)
     await use(profile)
-    for (const page of profile.pages()) if (!before.includes(page)) await page.close()
+    for (const page of profile.pages()) if (!existingPages.includes(page)) await page.close()
     await profile.clearPermissions()
   },
   open: async ({ page, sharedApp }, use) => {

@@ -3,15 +3,15 @@ import type { Page } from '@playwright/test'
 import { hiddenCharacters } from '#shared/kube/index.ts'
 
 /** Control characters and their placeholders. The Enter key's ↵ is allowed in key hints. */
-const stray = `${hiddenCharacters.source}|[\u2400-\u2426\u23ce\u21b5\ufffd]|⟨U\\+[0-9A-F]+⟩`
+const strayCharacterPattern = `${hiddenCharacters.source}|[\u2400-\u2426\u23ce\u21b5\ufffd]|⟨U\\+[0-9A-F]+⟩`
 
 export async function findLayoutProblems(page: Page): Promise<readonly string[]> {
-  const found = await Promise.all([
+  const problems = await Promise.all([
     page.evaluate(findOverlaps),
     page.evaluate(findHorizontalScrolling),
-    page.evaluate(findStrayCharacters, stray),
+    page.evaluate(findStrayCharacters, strayCharacterPattern),
   ])
-  return [...new Set(found.flat())]
+  return [...new Set(problems.flat())]
 }
 
 function findOverlaps(): string[] {
@@ -39,12 +39,12 @@ function findOverlaps(): string[] {
   const boxesOf = (control: Element): Box[] => {
     const boxes = [...control.getClientRects()].map(box => intersect(box, clipOf(control.parentElement)))
     if (!boxes.some(hasArea)) return []
-    const texts = document.createTreeWalker(control, NodeFilter.SHOW_TEXT)
+    const walker = document.createTreeWalker(control, NodeFilter.SHOW_TEXT)
     const range = new Range()
-    while (texts.nextNode()) {
-      range.selectNode(texts.currentNode)
+    while (walker.nextNode()) {
+      range.selectNode(walker.currentNode)
       for (const box of range.getClientRects())
-        boxes.push(intersect(box, clipOf(texts.currentNode.parentElement)))
+        boxes.push(intersect(box, clipOf(walker.currentNode.parentElement)))
     }
     return boxes.filter(hasArea)
   }
@@ -70,29 +70,33 @@ function findOverlaps(): string[] {
 
 /** Data grids, code, logs and the strip of open tabs scroll by design. A page that clips its content fails too. */
 function findHorizontalScrolling(): string[] {
-  const wide =
+  const scrollableSelector =
     '[role=grid], [role=treegrid], [role=log], pre, textarea, .cm-editor, [aria-label="Editor preview"], nav[aria-label=Tabs]'
   const view = document.querySelector('[data-view-active]')
   return [...document.querySelectorAll('*')].flatMap(element => {
-    const excess = element.scrollWidth - element.clientWidth
-    if (excess <= 1 || element.closest(wide) || element.querySelector(':scope > [role=grid]:only-child'))
+    const overflowPx = element.scrollWidth - element.clientWidth
+    if (
+      overflowPx <= 1 ||
+      element.closest(scrollableSelector) ||
+      element.querySelector(':scope > [role=grid]:only-child')
+    )
       return []
     const isPage = element === document.documentElement || element.contains(view)
     return isPage || /auto|scroll/.test(getComputedStyle(element).overflowX)
-      ? `${element.localName}.${element.className} scrolls sideways by ${excess} px`
+      ? `${element.localName}.${element.className} scrolls sideways by ${overflowPx} px`
       : []
   })
 }
 
 function findStrayCharacters(source: string): string[] {
   const pattern = new RegExp(source, 'u')
-  const found: string[] = []
-  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
-  while (texts.nextNode()) {
-    const { parentElement, data } = texts.currentNode as Text
+  const problems: string[] = []
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
+  while (walker.nextNode()) {
+    const { parentElement, data } = walker.currentNode as Text
     const text = parentElement?.closest('kbd, [aria-hidden=true]') ? data.replace('\u21b5', '') : data
     if (pattern.test(text) && parentElement?.checkVisibility())
-      found.push(`stray character in ${JSON.stringify(text.slice(0, 80))}`)
+      problems.push(`stray character in ${JSON.stringify(text.slice(0, 80))}`)
   }
-  return found
+  return problems
 }

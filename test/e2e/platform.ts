@@ -1,5 +1,5 @@
 /** Browser tests on the platform fixture. All tests share one cluster, so they must undo their changes. */
-import { cloudContexts, cloudKubeconfig } from '../support/platform/contexts.ts'
+import { cloudContexts, writeCloudKubeconfig } from '../support/platform/contexts.ts'
 import { type Platform, startPlatform } from '../support/platform/index.ts'
 import { canInstallRealistic } from '../support/realistic/index.ts'
 import { test as base, expect } from './fixtures.ts'
@@ -23,7 +23,7 @@ export const test = base.extend<Fixtures, { readonly platform: Platform }>({
     { scope: 'worker', timeout: 300_000 },
   ],
   openOverview: async ({ platform, open, page }, use) => {
-    const kubeconfig = await cloudKubeconfig(platform.cluster)
+    const kubeconfig = await writeCloudKubeconfig(platform.cluster)
     await page.setViewportSize({ width: 1440, height: 900 })
     await open({ kubeconfig })
     await page.getByRole('grid', { name: 'Contexts' }).waitFor()

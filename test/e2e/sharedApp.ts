@@ -46,13 +46,13 @@ export class SharedApp {
 
 /** False after a write, a draft or an added context. */
 async function isUnchanged(client: Client): Promise<boolean> {
-  const stored = await client.call('settings.stored', {})
+  const storageUsage = await client.call('settings.stored', {})
   const list = client.open('contexts.list', {})
   const { contexts } = await list.until(() => true)
   list.close()
   return (
     contexts.length === 1 &&
-    stored.every(({ category, bytes }) => category === 'settings' || category === 'log' || bytes === 0)
+    storageUsage.every(({ category, bytes }) => category === 'settings' || category === 'log' || bytes === 0)
   )
 }
 

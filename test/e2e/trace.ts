@@ -3,8 +3,8 @@ import type { Locator, Page } from '@playwright/test'
 
 export const view = (page: Page): Locator => page.locator('[data-view-active]')
 export const steps = (page: Page): Locator => page.getByRole('region', { name: 'Steps' })
-export const tracePath = (yaml: string, rest: Record<string, string> = {}): string =>
-  `whatif?${new URLSearchParams({ object: 'yaml', yaml, ...rest })}`
+export const tracePath = (yaml: string, params: Record<string, string> = {}): string =>
+  `whatif?${new URLSearchParams({ object: 'yaml', yaml, ...params })}`
 
 export async function openFolds(page: Page): Promise<void> {
   const folds = steps(page).getByRole('button', { name: /^\d+ /, expanded: false })

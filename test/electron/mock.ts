@@ -10,15 +10,15 @@ import type { Desktop, DesktopOptions, ExitReport } from './desktop.ts'
 import type { NativeRecord } from './runtime/record.ts'
 
 const root = join(import.meta.dirname, '../..')
-const program = join(root, 'dist/main/index.js')
-const register = new URL('./runtime/register.ts', import.meta.url).href
+const mainBundle = join(root, 'dist/main/index.js')
+const registerUrl = new URL('./runtime/register.ts', import.meta.url).href
 
 /** Node.js arguments for running the main bundle on the mock. */
 export const mockArgs: readonly string[] = [
   '--disable-warning=ExperimentalWarning',
   '--import',
-  register,
-  program,
+  registerUrl,
+  mainBundle,
 ]
 
 /** Without this, Playwright would look for its browser in the isolated home. */
@@ -41,14 +41,16 @@ export async function startOnMock(options: DesktopOptions = {}): Promise<Desktop
     home,
     evaluate: (run, argument) => appProcess.evaluate(run.toString(), argument) as never,
     nextWindow: async open => {
-      const known = appPages(connection.browser)
+      const existingPages = appPages(connection.browser)
       await open()
-      return waitForNewPage(connection.browser, known)
+      return waitForNewPage(connection.browser, existingPages)
     },
     startSecondInstance: args =>
       new Promise((resolve, reject) => {
         const second = spawnApp(home, args, options.env ?? {})
-        second.once('exit', code => (code === 0 ? resolve() : reject(new Error(`The second instance exited with code ${code}`))))
+        second.once('exit', code =>
+          code === 0 ? resolve() : reject(new Error(`The second instance exited with code ${code}`)),
+        )
       }),
     quit: async () => {
       appProcess.evaluate('({ app }) => app.quit()', null).catch(() => undefined)
@@ -139,9 +141,9 @@ function appPages(browser: Browser): readonly Page[] {
     .filter(page => page.url().startsWith('https://gatehouse.app'))
 }
 
-async function waitForNewPage(browser: Browser, known: readonly Page[]): Promise<Page> {
+async function waitForNewPage(browser: Browser, existingPages: readonly Page[]): Promise<Page> {
   while (browser.isConnected()) {
-    const page = appPages(browser).find(candidate => !known.includes(candidate))
+    const page = appPages(browser).find(candidate => !existingPages.includes(candidate))
     if (page !== undefined) return page
     await new Promise(resolve => setTimeout(resolve, 30))
   }

@@ -44,7 +44,9 @@ export async function startOnElectron(options: DesktopOptions = {}): Promise<Des
     startSecondInstance: args =>
       new Promise((resolve, reject) => {
         const second = spawn(executablePath, [...baseArgs, ...args], { env, cwd: home, stdio: 'ignore' })
-        second.once('exit', code => (code === 0 ? resolve() : reject(new Error(`The second instance exited with code ${code}`))))
+        second.once('exit', code =>
+          code === 0 ? resolve() : reject(new Error(`The second instance exited with code ${code}`)),
+        )
       }),
     quit: async () => {
       const child = app.process()

@@ -25,9 +25,9 @@ export async function smokeTest(
   let output = ''
   child.stderr.on('data', chunk => (output += chunk))
   try {
-    const listening = /DevTools listening on (\S+)\s/
-    await expect.poll(() => output).toMatch(listening)
-    const browser = await chromium.connectOverCDP(listening.exec(output)?.[1] ?? '')
+    const endpointPattern = /DevTools listening on (\S+)\s/
+    await expect.poll(() => output).toMatch(endpointPattern)
+    const browser = await chromium.connectOverCDP(endpointPattern.exec(output)?.[1] ?? '')
     const findPage = () =>
       browser
         .contexts()
@@ -63,9 +63,9 @@ if (process.argv[1] === import.meta.filename) {
     win32: [`win${arch}-unpacked`, 'Gatehouse.exe', 'resources'],
   }
   const [folder = '', program = '', resources = '', ...args] = layouts[process.platform] ?? []
-  const app = join(root, 'release', folder)
-  const help = execSync(`"${join(app, resources, 'cli/bin/gatehouse')}" --help`, { encoding: 'utf8' })
+  const appDir = join(root, 'release', folder)
+  const help = execSync(`"${join(appDir, resources, 'cli/bin/gatehouse')}" --help`, { encoding: 'utf8' })
   expect(help).toContain('Usage: gatehouse')
-  await smokeTest(join(app, program), args)
+  await smokeTest(join(appDir, program), args)
   console.log('The packaged app and its CLI passed the smoke test.')
 }

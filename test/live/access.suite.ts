@@ -1,6 +1,6 @@
 /** The Access view and the impact of RBAC changes, on a real API server. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { AccessQuery, OpenState } from '#shared/ipc/index.ts'
+import type { AccessQuery, StreamSource } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { sharedCluster } from './sharedCluster.ts'
 import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
@@ -30,7 +30,7 @@ afterAll(async () => {
   await Promise.all([admin?.stop(), team?.stop()])
 })
 
-function observe<Value>(stream: Pick<OpenState<never, Value>, 'take' | 'close'>) {
+function observe<Value>(stream: Pick<StreamSource<never, Value>, 'take' | 'close'>) {
   let latest: Value | undefined
   const getLatest = () => {
     latest = stream.take() ?? latest
@@ -55,17 +55,17 @@ function queryAccess({ engine, context }: WriteHarness, overrides: Partial<Acces
   return observe(engine.handlers['access.view']({ context, query }, () => undefined))
 }
 
-const including = (value: object) => expect.arrayContaining([expect.objectContaining(value)])
+const arrayWithMatch = (value: object) => expect.arrayContaining([expect.objectContaining(value)])
 
 it('confirms subjects with access reviews and picks up new bindings', async () => {
   const view = queryAccess(admin, {})
-  const confirmed = (name: string) =>
-    including({ name, review: expect.objectContaining({ state: 'allowed' }) })
+  const withConfirmedSubject = (name: string) =>
+    arrayWithMatch({ name, review: expect.objectContaining({ state: 'allowed' }) })
   await view.waitFor({
-    result: { subjects: confirmed('team'), disagreements: [], warnings: [], isReviewing: false },
+    result: { subjects: withConfirmedSubject('team'), disagreements: [], warnings: [], isReviewing: false },
   })
   await kubectl('create rolebinding new-group --role=team --group=new-group')
-  await view.waitFor({ result: { subjects: confirmed('new-group') } })
+  await view.waitFor({ result: { subjects: withConfirmedSubject('new-group') } })
   view.close()
 })
 
@@ -75,7 +75,7 @@ it('lists a subject that can read only its own Namespace', async () => {
   const view = queryAccess(admin, { verb: 'list,get', resource: 'namespaces', namespace: '' })
   await view.waitFor({
     result: {
-      subjects: including({
+      subjects: arrayWithMatch({
         name: 'tenant',
         verbs: ['get'],
         review: expect.objectContaining({ state: 'allowed' }),
@@ -96,12 +96,12 @@ it('works for a user who cannot read ClusterRoles or create reviews', async () =
   ] as const
   const rule = expect.objectContaining({ resources: expect.arrayContaining(['secrets']) })
   await views[0].waitFor({
-    result: { isFromReview: true, isComplete: true, rules: including({ namespace: 'default', rule }) },
+    result: { isFromReview: true, isComplete: true, rules: arrayWithMatch({ namespace: 'default', rule }) },
   })
   await views[1].waitFor({
-    sources: including({ kind: 'ClusterRoleBinding', state: 'unreadable' }),
+    sources: arrayWithMatch({ kind: 'ClusterRoleBinding', state: 'unreadable' }),
     result: {
-      subjects: including({ name: 'team' }),
+      subjects: arrayWithMatch({ name: 'team' }),
       warnings: [expect.stringContaining('Could not confirm')],
     },
   })
@@ -117,14 +117,14 @@ it('predicts a lockout that the API server then enforces', async () => {
   const impact = observe(
     team.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined),
   )
-  await impact.waitFor({ effects: including({ id: 'lockout', severity: 'danger' }) })
+  await impact.waitFor({ effects: arrayWithMatch({ id: 'lockout', severity: 'danger' }) })
   impact.close()
   await cluster.apply(reducedRole)
-  const undo = async () =>
+  const planUndo = async () =>
     JSON.stringify(
       (await team.plan(role(['secrets', 'roles', 'rolebindings']), { method: apply(true) })).steps,
     )
-  await expect.poll(undo).toContain('not currently held')
+  await expect.poll(planUndo).toContain('not currently held')
 })
 
 it('warns a namespace administrator who removes their own binding to an unreadable ClusterRole', async () => {

@@ -23,9 +23,9 @@ import { PodGenerator } from './podRandom.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const seed = Number(process.env.ACCESS_SEED ?? 21)
-const count = Number(process.env.ACCESS_COUNT ?? (isSoak ? 500 : 100))
+const totalRequests = Number(process.env.ACCESS_COUNT ?? (isSoak ? 500 : 100))
 const random = new PodGenerator(seed)
-const rbac = '/apis/rbac.authorization.k8s.io/v1'
+const rbacPath = '/apis/rbac.authorization.k8s.io/v1'
 const apiVersion = 'rbac.authorization.k8s.io/v1'
 const namespaces = ['one', 'two']
 let cluster: Cluster
@@ -42,7 +42,7 @@ afterAll(async () => {
 })
 
 const pathOf = ({ kind, metadata }: KubeObject) =>
-  `${rbac}${metadata.namespace ? `/namespaces/${metadata.namespace}` : ''}/${kind.toLowerCase()}s`
+  `${rbacPath}${metadata.namespace ? `/namespaces/${metadata.namespace}` : ''}/${kind.toLowerCase()}s`
 
 /** Replaces the objects, and waits until the authorizer has seen a later change to each of the four kinds. */
 async function replaceObjects(objects: readonly KubeObject[]) {
@@ -59,10 +59,10 @@ async function replaceObjects(objects: readonly KubeObject[]) {
     expect(code, JSON.stringify(body)).toBe(201)
   }
   for (const request of markerRequests)
-    await until('the marker', () => review(userSubject('marker'), request), Boolean)
+    await until('the marker', () => isAllowedByServer(userSubject('marker'), request), Boolean)
 }
 
-async function review(subject: RbacSubject, { verb, path, ...attributes }: AccessRequest) {
+async function isAllowedByServer(subject: RbacSubject, { verb, path, ...attributes }: AccessRequest) {
   const { username: user, groups } = identityOfSubject(subject)
   const target =
     path === '' ? { resourceAttributes: { verb, ...attributes } } : { nonResourceAttributes: { verb, path } }
@@ -76,7 +76,7 @@ async function review(subject: RbacSubject, { verb, path, ...attributes }: Acces
 async function readModel() {
   const lists = await Promise.all(
     ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding'].map(async kind =>
-      (await server.list(`${rbac}/${kind.toLowerCase()}s`)).map(item => ({ ...item, kind })),
+      (await server.list(`${rbacPath}/${kind.toLowerCase()}s`)).map(item => ({ ...item, kind })),
     ),
   )
   return new AccessModel(lists.flat())
@@ -117,7 +117,7 @@ describe('who-can', () => {
       ['r1', 'r2', 'r3'].flatMap(name => {
         const kind = namespace === '' ? 'ClusterRole' : 'Role'
         const metadata = { name, ...(namespace === '' ? {} : { namespace }) }
-        const bound = pickSome(subjects, 2).map(subject => {
+        const boundSubjects = pickSome(subjects, 2).map(subject => {
           if (subject.kind !== 'ServiceAccount') return { kind: subject.kind, name: subject.name }
           return random.pick([
             subject,
@@ -131,7 +131,7 @@ describe('who-can', () => {
         }
         return [
           { apiVersion, kind, metadata, rules: pickSome([1, 2, 3], 3).map(() => rule(namespace === '')) },
-          { apiVersion, kind: `${kind}Binding`, metadata, roleRef, subjects: bound },
+          { apiVersion, kind: `${kind}Binding`, metadata, roleRef, subjects: boundSubjects },
         ]
       }),
     )
@@ -150,46 +150,49 @@ describe('who-can', () => {
         )
 
   it('lists exactly the subjects that the API server allows', {
-    timeout: 300_000 + count * 200,
+    timeout: 300_000 + totalRequests * 200,
   }, async () => {
     const mismatches: string[] = []
-    let allowed = 0
-    let created: KubeObject[] = []
-    for (let requestCount = 0; requestCount < count; requestCount += 50) {
-      created = randomRbacObjects()
-      await replaceObjects(created)
+    let allowedCount = 0
+    let rbacObjects: KubeObject[] = []
+    for (let requestCount = 0; requestCount < totalRequests; requestCount += 50) {
+      rbacObjects = randomRbacObjects()
+      await replaceObjects(rbacObjects)
       const model = await readModel()
       await inParallel(Array.from({ length: 50 }, randomRequest), 6, async request => {
-        const listed = model.whoCan(request)
-        const keys = new Set(listed.map(subjectKey))
+        const listedSubjects = model.whoCan(request)
+        const keys = new Set(listedSubjects.map(subjectKey))
         // Every listed subject must be allowed, and every allowed one must be listed itself or through a group.
         for (const subject of new Map(
-          [...subjects, ...listed.slice(0, 6)].map(item => [subjectKey(item), item]),
+          [...subjects, ...listedSubjects.slice(0, 6)].map(item => [subjectKey(item), item]),
         ).values()) {
           const isListed = [subject, ...identityOfSubject(subject).groups.map(group)].some(item =>
             keys.has(subjectKey(item)),
           )
-          if (isListed) allowed++
-          if (isListed !== (await review(subject, request)))
+          if (isListed) allowedCount++
+          if (isListed !== (await isAllowedByServer(subject, request)))
             mismatches.push(JSON.stringify({ subject, request, isListed }))
         }
       })
     }
-    for (const object of created) await server.call('DELETE', `${pathOf(object)}/${object.metadata.name}`)
+    for (const object of rbacObjects) await server.call('DELETE', `${pathOf(object)}/${object.metadata.name}`)
     reportFigure(
       'access.whoCan.wrong',
       mismatches.length,
-      `results for ${count} requests with seed ${seed}`,
+      `results for ${totalRequests} requests with seed ${seed}`,
       '0',
     )
     expect(mismatches).toEqual([])
-    expect(allowed).toBeGreaterThan(count)
+    expect(allowedCount).toBeGreaterThan(totalRequests)
   })
 })
 
 describe('escalation', () => {
   const admin = userSubject('system:serviceaccount:vault:admin')
-  const uses = { pods: [{ namespace: 'vault', name: 'agent', serviceAccount: 'admin' }], tokens: [] }
+  const serviceAccountUses = {
+    pods: [{ namespace: 'vault', name: 'agent', serviceAccount: 'admin' }],
+    tokens: [],
+  }
   const roles = 'clusterroles.rbac.authorization.k8s.io'
   const bindings = 'clusterrolebindings.rbac.authorization.k8s.io'
   const csr = 'certificatesigningrequests.certificates.k8s.io'
@@ -236,13 +239,13 @@ describe('escalation', () => {
     const grants = Object.entries(cases).flatMap(([id, permissions]) => {
       const requests = permissions.map(permission => accessRequest(...permission))
       const last = requests.at(-1) as AccessRequest
-      const weakened = [
+      const insufficientRequests = [
         ...requests.slice(0, -1),
         last.name === '' ? { ...last, namespace: 'one' } : { ...last, name: 'other' },
       ]
       return [
         ...requests.flatMap(item => createMinimalGrant(userSubject(id), item)),
-        ...weakened.flatMap(item => createMinimalGrant(userSubject(`no-${id}`), item)),
+        ...insufficientRequests.flatMap(item => createMinimalGrant(userSubject(`no-${id}`), item)),
       ]
     })
     const hop = userSubject('system:serviceaccount:two:hop')
@@ -258,7 +261,7 @@ describe('escalation', () => {
     await server.call('POST', '/api/v1/namespaces/vault/serviceaccounts', {
       body: { metadata: { name: 'admin' } },
     })
-    paths = findEscalationPaths(await readModel(), uses)
+    paths = findEscalationPaths(await readModel(), serviceAccountUses)
   })
 
   const stepsOf = (name: string) => paths.find(({ subject }) => subject.name === name)?.steps
@@ -269,7 +272,9 @@ describe('escalation', () => {
       const [step, ...rest] = stepsOf(id) ?? []
       expect([step?.rule, step?.isAssumed, rest]).toEqual([id, false, []])
       const reviewAll = (name: string) =>
-        Promise.all((step?.permissions ?? []).map(({ request }) => review(userSubject(name), request)))
+        Promise.all(
+          (step?.permissions ?? []).map(({ request }) => isAllowedByServer(userSubject(name), request)),
+        )
       expect(await reviewAll(id)).not.toContain(false)
       expect(stepsOf(`no-${id}`)).toBeUndefined()
       expect(await reviewAll(`no-${id}`)).toContain(false)
@@ -277,11 +282,16 @@ describe('escalation', () => {
   )
 
   it.each([
-    ['bind', 'POST', `${rbac}/clusterrolebindings`, adminBinding('self-granted', { kind: 'User', name: 'bind' })],
+    [
+      'bind',
+      'POST',
+      `${rbacPath}/clusterrolebindings`,
+      adminBinding('self-granted', { kind: 'User', name: 'bind' }),
+    ],
     [
       'escalate',
       'PATCH',
-      `${rbac}/clusterroles/escalate-patch-clusterroles`,
+      `${rbacPath}/clusterroles/escalate-patch-clusterroles`,
       { rules: [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }] },
     ],
     ['token-request', 'POST', '/api/v1/namespaces/vault/serviceaccounts/admin/token', { spec: {} }],
@@ -359,8 +369,8 @@ it('predicts the FlowSchema and priority level of a request', async () => {
     ({ flow }) => flow?.[0] === textAt(markerSchema.body, 'metadata', 'uid'),
   )
   const levels = await server.list(`${api}/prioritylevelconfigurations`)
-  const ordered = orderFlowSchemas(await server.list(`${api}/flowschemas`), levels)
-  const seen = new Set<string>()
+  const orderedSchemas = orderFlowSchemas(await server.list(`${api}/flowschemas`), levels)
+  const matchedSchemaNames = new Set<string>()
   for (let index = 0; index < 200; index++) {
     const identity = identityOfSubject(
       random.pick([...users, userSubject('system:serviceaccount:one:other')]),
@@ -392,11 +402,11 @@ it('predicts the FlowSchema and priority level of a request', async () => {
       request.path || `/${segments.filter(Boolean).join('/')}`,
       { as: { user: user.username, groups: user.groups } },
     )
-    const predicted = classifyRequest(ordered, user, request)?.schema
+    const predicted = classifyRequest(orderedSchemas, user, request)?.schema
     const level = levels.find(({ metadata }) => metadata.name === predicted?.priorityLevel)
     expect([predicted?.uid, level?.metadata.uid], JSON.stringify({ user, request })).toEqual(flow)
-    seen.add(predicted?.name ?? '')
+    matchedSchemaNames.add(predicted?.name ?? '')
   }
   reportFigure('access.flowControl', '200/200', 'requests', 'all')
-  expect(seen.size).toBeGreaterThan(10)
+  expect(matchedSchemaNames.size).toBeGreaterThan(10)
 })

@@ -33,12 +33,12 @@ const containsAll = (value: unknown, ...substrings: readonly string[]): boolean 
 async function measureLatency(
   id: string,
   change: () => Promise<void>,
-  observed: Promise<unknown>,
+  updateReceived: Promise<unknown>,
 ): Promise<void> {
   await change()
   // kubectl returns after the object is stored, so the watch event is already in flight.
   const appliedAt = performance.now()
-  await observed
+  await updateReceived
   const elapsedMs = Math.round(performance.now() - appliedAt)
   reportBudget(`admission.${id}`, elapsedMs, 'ms', 1000)
 }
@@ -63,7 +63,7 @@ it('shows a policy with its two bindings and parameter within a second', async (
 
 it('shows type-check warnings at their expression, only for the current generation', async () => {
   // Check every update: a stale warning must never be attached to the new expression.
-  const stale: unknown[] = []
+  const stalePolicies: unknown[] = []
   const findTypoPolicy = (inventory: PolicyInventory) =>
     inventory.policies.find(({ policy }) => policy.name === 'typo')?.policy
   const stream = app.client.open('admission.policies', { context }, inventory => {
@@ -71,7 +71,7 @@ it('shows type-check warnings at their expression, only for the current generati
     if (policy?.typeChecking.state !== 'warnings') return
     const { expression } = policy.validations[0]!
     const isCurrent = policy.typeChecking.warnings.every(({ text }) => text.includes(expression))
-    if (!isCurrent) stale.push(policy)
+    if (!isCurrent) stalePolicies.push(policy)
   })
   const hasState = (state: string, expression: string) => (inventory: PolicyInventory) => {
     const policy = findTypoPolicy(inventory)
@@ -92,7 +92,7 @@ it('shows type-check warnings at their expression, only for the current generati
   expect(containsAll(second?.typeChecking, "undefined field 'copies'")).toBe(true)
   await cluster.apply(typoPolicy('object.spec.replicas > 1'))
   await stream.until(hasState('checked', 'object.spec.replicas > 1'), 30_000)
-  expect(stale).toEqual([])
+  expect(stalePolicies).toEqual([])
   stream.close()
 })
 
@@ -116,12 +116,12 @@ it("reports a webhook's expired CA and ignores a same-named Service in another n
     () => cluster.apply(webhook(bundle)),
     stream.until(value => containsAll(value, 'check.example.com')),
   )
-  const isCheck = ({ webhook: { name } }: WebhookEntry): boolean => name === 'check.example.com'
+  const isTestWebhook = ({ webhook: { name } }: WebhookEntry): boolean => name === 'check.example.com'
   // The Service is reported missing only after its namespace has been listed.
   const inventory = await stream.until(
-    ({ webhooks }) => webhooks.find(isCheck)?.path.service?.state === 'missing',
+    ({ webhooks }) => webhooks.find(isTestWebhook)?.path.service?.state === 'missing',
   )
-  const entry = inventory.webhooks.find(isCheck)
+  const entry = inventory.webhooks.find(isTestWebhook)
   expect(entry?.bundleState).toBe('expired')
   expect(entry?.bundle?.certificates).toMatchObject([{ subject: 'CN=old-ca' }])
   expect(entry?.bundle?.certificates[0]?.notAfter).toBeLessThan(Date.now())
@@ -269,7 +269,9 @@ it('lists aggregated APIServices with their problems and omits local ones', asyn
     }),
   )
   const { backends } = await stream.until(value =>
-    value.backends.some(({ unavailable, problems }) => unavailable !== null && problems.length > 0),
+    value.backends.some(
+      ({ unavailableReason, problems }) => unavailableReason !== null && problems.length > 0,
+    ),
   )
   expect(backends).toMatchObject([
     { type: 'APIService', ref: { name }, problems: [{ id: 'service-missing' }] },

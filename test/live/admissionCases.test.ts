@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { readBase } from '../admission/base.ts'
 import { type AdmissionCase, readCases } from '../admission/case.ts'
-import { differences, getAdmissionExpectation, type Observed } from '../admission/expectation.ts'
+import { findDifferences, getAdmissionExpectation, type Observed } from '../admission/expectation.ts'
 import { findDisagreements } from '../admission/fuzz/compare.ts'
 import { LiveCaseRunner } from '../admission/liveCaseRunner.ts'
 import { type Recording, saveRecording } from '../admission/recording.ts'
@@ -14,7 +14,7 @@ import { reportFigure } from './figures.ts'
 
 let cluster: Cluster
 let recording: Recording
-let responses: Recording
+let responseRecording: Recording
 const coreCases = readCases('core')
 const extraCases = readCases('own')
 
@@ -32,25 +32,27 @@ beforeAll(async () => {
   const base = await readBase(server, Number(/^v1\.(\d+)/.exec(cluster.version)?.[1]))
   const runner = new LiveCaseRunner(cluster, server, new Writer(server, base.resources))
   const requests = await runner.run([...coreCases, ...extraCases, webhookResponses])
-  const isResponse = ({ id }: Recorded): boolean => id.startsWith(`${webhookResponses.id}/`)
-  recording = { base, requests: requests.filter(item => !isResponse(item)) }
-  responses = { base, requests: requests.filter(isResponse) }
-  saveRecording('fuzz-responses', responses)
+  const isWebhookResponseCase = ({ id }: RecordedCase): boolean => id.startsWith(`${webhookResponses.id}/`)
+  recording = { base, requests: requests.filter(item => !isWebhookResponseCase(item)) }
+  responseRecording = { base, requests: requests.filter(isWebhookResponseCase) }
+  saveRecording('fuzz-responses', responseRecording)
   saveRecording('cases', recording)
   server.close()
   mismatches = {
-    server: byCase(({ request, seen }) => differences(request.expect, seen)),
-    library: byCase(checkInLibrary),
+    server: groupMismatchesByCase(({ request, seen }) => findDifferences(request.expect, seen)),
+    library: groupMismatchesByCase(checkInLibrary),
   }
 })
 afterAll(() => cluster?.stop())
 
-type Recorded = Recording['requests'][number]
+type RecordedCase = Recording['requests'][number]
 
-const checkInLibrary = (recorded: Recorded): readonly string[] =>
-  differences(getAdmissionExpectation(recorded.request), simulateRequest(recording.base, recorded))
+const checkInLibrary = (recorded: RecordedCase): readonly string[] =>
+  findDifferences(getAdmissionExpectation(recorded.request), simulateRequest(recording.base, recorded))
 
-function byCase(check: (recorded: Recorded) => readonly string[]): ReadonlyMap<string, readonly string[]> {
+function groupMismatchesByCase(
+  check: (recorded: RecordedCase) => readonly string[],
+): ReadonlyMap<string, readonly string[]> {
   const texts = Map.groupBy(
     recording.requests.flatMap(recorded => check(recorded).map(text => ({ id: recorded.id, text }))),
     ({ id }) => id.split('/')[0] ?? '',
@@ -76,7 +78,7 @@ describe('admission cases', () => {
   })
 
   it('predicts the status causes of every rejection', () => {
-    const failures = [...recording.requests, ...responses.requests].flatMap(recorded => {
+    const failures = [...recording.requests, ...responseRecording.requests].flatMap(recorded => {
       const { seen, id, request } = recorded
       if (seen.code < 400 || request.operation === 'connect' || isDecoderError.test(id)) return []
       const predicted = simulateRequest(recording.base, recorded)
@@ -91,12 +93,12 @@ describe('admission cases', () => {
   })
 
   it('predicts the result of unusual and invalid webhook responses', () => {
-    const failures = responses.requests.flatMap(recorded =>
-      findDisagreements(responses.base, recorded)
+    const failures = responseRecording.requests.flatMap(recorded =>
+      findDisagreements(responseRecording.base, recorded)
         .filter(text => !(isDecoderError.test(recorded.id) && /^(message|reason): /.test(text)))
         .map(text => `${recorded.id}: ${text}`),
     )
-    expect(responses.requests.filter(({ seen }) => seen.calls.length === 0)).toEqual([])
+    expect(responseRecording.requests.filter(({ seen }) => seen.calls.length === 0)).toEqual([])
     expect(failures).toEqual([])
   })
 

@@ -7,13 +7,13 @@ import { readBase } from '../admission/base.ts'
 import {
   type CorpusObject,
   corpusFolder,
-  corpusObjects,
   isAdmissionObject,
+  readCorpusObjects,
   toCreateRequest,
   toServedVersion,
 } from '../admission/corpus.ts'
 import { checkExplanations } from '../admission/corpusExplanations.ts'
-import { customObjects, findInstallableCrds } from '../admission/corpusKinds.ts'
+import { findInstallableCrds, generateCustomObjects } from '../admission/corpusKinds.ts'
 import { findDisagreements, findPartialDisagreements } from '../admission/fuzz/compare.ts'
 import { type RecordedRequest, type Recording, saveRecording } from '../admission/recording.ts'
 import { send, statusOf } from '../admission/send.ts'
@@ -28,7 +28,7 @@ const hasCorpus = existsSync(corpusFolder)
 if (!hasCorpus) console.warn(`skipped: no corpus of manifests at ${corpusFolder} (set GATEHOUSE_SHARED)`)
 
 const namespace = 'corpus'
-const corpus = corpusObjects()
+const corpus = readCorpusObjects()
 
 let cluster: Cluster
 let recording: Recording
@@ -40,14 +40,17 @@ beforeAll(async () => {
   const base = await readBase(server, Number(/^v1\.(\d+)/.exec(cluster.version)?.[1]))
   const writer = new Writer(server, base.resources)
   await writer.put({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } })
-  const served = sampled(corpus, 3).map(entry => ({ ...entry, object: toServedVersion(entry.object) }))
+  const sampledEntries = sampled(corpus, 3).map(entry => ({
+    ...entry,
+    object: toServedVersion(entry.object),
+  }))
   const isServed = (entry: CorpusObject) => toCreateRequest(entry, namespace, base.resources) !== null
-  const builtIn = await recordDryRuns(server, served.filter(isServed), writer)
+  const builtInRequests = await recordDryRuns(server, sampledEntries.filter(isServed), writer)
   // Custom resources need their CRDs to be installed first.
   const crds = sampled(findInstallableCrds(corpus), 3)
   await inParallel(crds, 6, crd => writer.put(crd))
-  const custom = [...served.filter(entry => !isServed(entry)), ...customObjects(crds)]
-  const requests = [...builtIn, ...(await recordDryRuns(server, custom, writer))]
+  const customEntries = [...sampledEntries.filter(entry => !isServed(entry)), ...generateCustomObjects(crds)]
+  const requests = [...builtInRequests, ...(await recordDryRuns(server, customEntries, writer))]
   recording = { base, requests }
   saveRecording('corpus', recording)
   server.close()
@@ -76,7 +79,7 @@ async function recordDryRuns(
 }
 
 /** Objects with many errors, of kinds whose validation is only partially implemented. */
-const partiallyValidated: ReadonlySet<string> = new Set([
+const partiallyValidatedIds: ReadonlySet<string> = new Set([
   'kubernetes-api-testdata/v1-clusterrole.yaml#0',
   'kubernetes-api-testdata/v1-customresourcedefinition.yaml#0',
   'kubernetes-api-testdata/v1-flowschema.yaml#0',
@@ -86,14 +89,14 @@ const partiallyValidated: ReadonlySet<string> = new Set([
 describe.skipIf(!hasCorpus)('manifests from public projects', () => {
   it('are accepted or rejected for the same reason as on the API server', () => {
     const mismatches = recording.requests.flatMap(request => {
-      const compare = partiallyValidated.has(request.id) ? findPartialDisagreements : findDisagreements
+      const compare = partiallyValidatedIds.has(request.id) ? findPartialDisagreements : findDisagreements
       const differences = compare(recording.base, request)
       return differences.length === 0 ? [] : [`${request.id}: ${differences.join('\n  ')}`]
     })
     const count = recording.requests.length
-    const rejected = recording.requests.filter(({ seen }) => seen.code >= 400).length
+    const rejectedCount = recording.requests.filter(({ seen }) => seen.code >= 400).length
     console.log(
-      `${rejected} of ${count} are rejected by the server; ${partiallyValidated.size} are only partially validated`,
+      `${rejectedCount} of ${count} are rejected by the server; ${partiallyValidatedIds.size} are only partially validated`,
     )
     reportFigure('admission.corpus.agree', `${count - mismatches.length}/${count}`, 'objects', 'all')
     expect(mismatches).toEqual([])
@@ -101,11 +104,20 @@ describe.skipIf(!hasCorpus)('manifests from public projects', () => {
   })
 
   it('each policy and webhook reports its effect on matching requests, or why it has none', () => {
-    const configured = corpus.filter(({ object }) => isAdmissionObject(object))
-    const { unexplained, traces, matched } = checkExplanations(recording.base, configured, corpus)
-    reportFigure('admission.corpus.explained', configured.length, `objects in ${traces} traces`, 'all')
+    const admissionObjects = corpus.filter(({ object }) => isAdmissionObject(object))
+    const { unexplained, traceCount, matchedCount } = checkExplanations(
+      recording.base,
+      admissionObjects,
+      corpus,
+    )
+    reportFigure(
+      'admission.corpus.explained',
+      admissionObjects.length,
+      `objects in ${traceCount} traces`,
+      'all',
+    )
     expect(unexplained).toEqual([])
-    expect(matched).toBeGreaterThan(configured.length)
+    expect(matchedCount).toBeGreaterThan(admissionObjects.length)
   })
 
   it('reports the position of a YAML syntax error', () => {

@@ -19,8 +19,8 @@ let recording: Recording
 beforeAll(async () => {
   cluster = await startCluster({ audit: true })
   const server = new ApiServer(cluster)
-  const fuzz = await Fuzzer.create(cluster, server)
-  recording = await fuzz.run({ seed, cells, requestsPerCell })
+  const fuzzer = await Fuzzer.create(cluster, server)
+  recording = await fuzzer.run({ seed, cells, requestsPerCell })
   saveRecording('fuzz', recording)
   server.close()
 })

@@ -331,22 +331,24 @@ function normalize(object: JsonObject): unknown {
 
 describe('admission plugins compared with a real server', () => {
   it('produce the same mutations, warnings and errors', async () => {
-    const differing = new Set<string>()
+    const mismatchedTitles = new Set<string>()
     const mismatches: string[] = []
     for (const [title, object] of requests) {
       const expected = await dryRun(object)
       const actual = predict(toCreateRequest(object))
       const parts = ['message', 'warnings', 'object'] as const
       for (const part of parts) {
-        const [serverJson, predictedJson] = [expected[part], actual[part]].map(value => JSON.stringify(sortKeys(value)))
+        const [serverJson, predictedJson] = [expected[part], actual[part]].map(value =>
+          JSON.stringify(sortKeys(value)),
+        )
         if (serverJson === predictedJson) continue
-        differing.add(title)
+        mismatchedTitles.add(title)
         mismatches.push(`${title}, ${part}:\n  ${serverJson}\n  ${predictedJson}`)
       }
     }
     reportFigure(
       'admission.gates.real',
-      `${requests.length - differing.size}/${requests.length}`,
+      `${requests.length - mismatchedTitles.size}/${requests.length}`,
       'requests',
       'all',
     )

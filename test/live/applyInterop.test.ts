@@ -18,11 +18,11 @@ import { warmCli } from '../support/warmCli.ts'
 import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 const runCli = warmCli()
-const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
+const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configuration'
 const { signal } = new AbortController()
 let cluster: Cluster
 let app: WriteHarness
-let serial = 0
+let objectCount = 0
 
 beforeAll(async () => {
   cluster = await startCluster()
@@ -37,7 +37,7 @@ const base64 = (value: string) => Buffer.from(value).toString('base64')
 const newRef = (resource = 'configmaps', group = ''): ObjectRef => ({
   resource: { group, version: 'v1', resource },
   namespace: 'default',
-  name: `o${++serial}`,
+  name: `o${++objectCount}`,
 })
 const manifest = (kind: string, { name, resource }: ObjectRef, fields: object, metadata = {}) =>
   JSON.stringify({
@@ -78,19 +78,19 @@ async function send(plan: Plan | Promise<Plan>) {
   expect(run.phase, JSON.stringify(run.steps)).toBe('done')
   return run
 }
-async function edit(
+async function planEdit(
   ref: ObjectRef,
   from: string | RegExp,
   to: string,
-  method: Parameters<WriteHarness['plan']>[1] = {},
+  options: Parameters<WriteHarness['plan']>[1] = {},
 ) {
   const { id } = await app.engine.handlers['writes.openDraft']({ context: app.context, ref }, signal)
-  return app.plan(app.getDraft(id).text.replace(from, to), { draft: id, method: apply(true), ...method })
+  return app.plan(app.getDraft(id).text.replace(from, to), { draft: id, method: apply(true), ...options })
 }
 const planOperation = (ref: ObjectRef, operation: Operation) =>
   app.engine.handlers['operations.plan']({ context: app.context, targets: [ref], operation }, signal)
-const undo = ({ steps }: Run) =>
-  app.engine.handlers['writes.undo']({ entries: steps.flatMap(({ entry }) => entry ?? []) }, signal)
+const planUndo = ({ steps }: Run) =>
+  app.engine.handlers['writes.undo']({ entries: steps.flatMap(({ entryId }) => entryId ?? []) }, signal)
 const deletion = { type: 'delete', propagation: null, grace: -1, preconditions: 'uid' } as const
 
 describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
@@ -106,7 +106,7 @@ describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
     await send(app.plan(changed))
     expect(await getData(ref)).toEqual({ a: '2', debug: 'true' })
     expect((await app.plan(changed)).canSend).toBe(false)
-    expect((await gatehouse('diff', original)).stdout).not.toContain(lastApplied)
+    expect((await gatehouse('diff', original)).stdout).not.toContain(lastAppliedAnnotation)
     expect((await kubectl(command, original)).stderr).toBe('')
     expect(await getData(ref)).toEqual({ a: '1', obsolete: '2' })
     await send(app.plan(configMap(ref, { a: '3' })))
@@ -127,7 +127,7 @@ describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
     await kubectl('apply --server-side', deployment(kubectlRef, changed))
     const getStoredJson = async (ref: ObjectRef) => {
       const { spec, metadata } = await app.get(ref)
-      return JSON.stringify([spec, metadata.annotations?.[lastApplied]]).replaceAll(ref.name, '')
+      return JSON.stringify([spec, metadata.annotations?.[lastAppliedAnnotation]]).replaceAll(ref.name, '')
     }
     expect(await getStoredJson(gatehouseRef)).toBe(await getStoredJson(kubectlRef))
     expect(plan.steps.at(-1)?.result?.spec).toEqual((await app.get(gatehouseRef)).spec)
@@ -135,12 +135,12 @@ describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
 
   it.each([
     ['an apply', (ref: ObjectRef) => app.plan(configMap(ref, { a: 'two' }))],
-    ['an edit', (ref: ObjectRef) => edit(ref, 'a: one', 'a: two')],
+    ['an edit', (ref: ObjectRef) => planEdit(ref, 'a: one', 'a: two')],
     ['a deletion', (ref: ObjectRef) => planOperation(ref, deletion)],
   ])('lets kubectl change and remove fields after the undo of %s', async (_name, write) => {
     const ref = newRef()
     await kubectl(command, configMap(ref, { a: 'one', b: 'old' }))
-    await send(undo(await send(write(ref))))
+    await send(planUndo(await send(write(ref))))
     expect(await getData(ref)).toEqual({ a: 'one', b: 'old' })
     expect((await kubectl(command, configMap(ref, { a: 'three' }))).stderr).toBe('')
     expect(await getData(ref)).toEqual({ a: 'three' })
@@ -177,12 +177,12 @@ it('writes nothing for the manifest that kubectl last applied', async () => {
 
 it('updates the annotation when the object already has the new values', async () => {
   const ref = newRef('secrets')
-  const [old, next] = ['old', 'new'].map(value =>
+  const [oldValue, newValue] = ['old', 'new'].map(value =>
     manifest('Secret', ref, { data: { a: base64(`${value}-password`) } }),
   )
-  await kubectl('apply', old)
-  await kubectl(`patch secret ${ref.name} -p ${next}`)
-  await send(app.plan(String(next)))
+  await kubectl('apply', oldValue)
+  await kubectl(`patch secret ${ref.name} -p ${newValue}`)
+  await send(app.plan(String(newValue)))
   expect(JSON.stringify(await app.get(ref))).not.toContain(base64('old-password'))
 })
 
@@ -201,16 +201,16 @@ it('applies an exported manifest, and rejects it once it is stale', async () => 
   const { stdout: exported } = await kubectl(`get configmap ${ref.name} -o yaml`)
   await send(app.plan(exported.replace('a: one', 'a: two')))
   expect(await getData(ref)).toEqual({ a: 'two' })
-  expect((await app.get(ref)).metadata.annotations?.[lastApplied]).not.toContain('resourceVersion')
+  expect((await app.get(ref)).metadata.annotations?.[lastAppliedAnnotation]).not.toContain('resourceVersion')
   expect((await app.plan(exported)).steps[0]?.problem?.status).toBe(409)
 })
 
 it('migrates ownership only for the objects selected in the review', async () => {
   const [selected, other] = [newRef(), newRef()]
-  const both = (data: object) => [selected, other].map(ref => configMap(ref, data)).join('\n')
-  await kubectl('apply', both({ a: '1', b: '2' }))
+  const bothManifests = (data: object) => [selected, other].map(ref => configMap(ref, data)).join('\n')
+  await kubectl('apply', bothManifests({ a: '1', b: '2' }))
   const before = await app.get(other)
-  await app.waitForRun(await app.send(await app.plan(both({ a: '1' })), { only: [1, 2] }))
+  await app.waitForRun(await app.send(await app.plan(bothManifests({ a: '1' })), { only: [1, 2] }))
   expect(await getData(selected)).toEqual({ a: '1' })
   expect(await app.get(other)).toEqual(before)
 })
@@ -268,37 +268,37 @@ it('applies with the patch permission alone', async () => {
 })
 
 describe.each(['data', 'stringData'])('a Secret that kubectl applied with %s', field => {
-  const [old, next] = ['old-password', 'new-password']
+  const [oldValue, newValue] = ['old-password', 'new-password']
   const encode = field === 'data' ? base64 : String
   const secret = (ref: ObjectRef, password: string, rest = {}) =>
     manifest('Secret', ref, { [field]: { password: encode(password), ...rest } })
-  const patch = JSON.stringify([{ op: 'replace', path: '/data/password', value: base64(next) }])
+  const patch = JSON.stringify([{ op: 'replace', path: '/data/password', value: base64(newValue) }])
 
   it.each([
-    ['an apply', (ref: ObjectRef) => app.plan(secret(ref, next))],
-    ['an edit', (ref: ObjectRef) => edit(ref, /password: .*/, `password: ${base64(next)}`)],
-    ['an edit that removes the key', (ref: ObjectRef) => edit(ref, / +password: .*\n/, '')],
+    ['an apply', (ref: ObjectRef) => app.plan(secret(ref, newValue))],
+    ['an edit', (ref: ObjectRef) => planEdit(ref, /password: .*/, `password: ${base64(newValue)}`)],
+    ['an edit that removes the key', (ref: ObjectRef) => planEdit(ref, / +password: .*\n/, '')],
     [
       'a JSON patch',
-      (ref: ObjectRef) => edit(ref, /.*/s, patch, { method: { type: 'patch', patchType: 'json' } }),
+      (ref: ObjectRef) => planEdit(ref, /.*/s, patch, { method: { type: 'patch', patchType: 'json' } }),
     ],
     [
       'a key change',
-      (ref: ObjectRef) => planOperation(ref, { type: 'keys', set: { password: Buffer.from(next) } }),
+      (ref: ObjectRef) => planOperation(ref, { type: 'keys', set: { password: Buffer.from(newValue) } }),
     ],
   ])('does not retain the previous password after %s or after undoing it', async (_name, write) => {
     const ref = newRef('secrets')
     const plainOrBase64 = (value: string) => new RegExp(`${value}|${base64(value)}`)
-    await kubectl('apply', secret(ref, old, { user: encode('admin') }))
+    await kubectl('apply', secret(ref, oldValue, { user: encode('admin') }))
     const plan = await write(ref)
-    for (const value of [old, next]) expect(JSON.stringify(plan)).not.toMatch(plainOrBase64(value))
+    for (const value of [oldValue, newValue]) expect(JSON.stringify(plan)).not.toMatch(plainOrBase64(value))
     const run = await send(plan)
     const stored = await app.get(ref)
-    expect(JSON.stringify(stored)).not.toMatch(plainOrBase64(old))
-    expect(stored.metadata.annotations).toHaveProperty([lastApplied])
-    await send(undo(run))
-    expect(JSON.stringify(await app.get(ref))).not.toMatch(plainOrBase64(next))
-    expect(await getData(ref)).toEqual({ password: base64(old), user: base64('admin') })
+    expect(JSON.stringify(stored)).not.toMatch(plainOrBase64(oldValue))
+    expect(stored.metadata.annotations).toHaveProperty([lastAppliedAnnotation])
+    await send(planUndo(run))
+    expect(JSON.stringify(await app.get(ref))).not.toMatch(plainOrBase64(newValue))
+    expect(await getData(ref)).toEqual({ password: base64(oldValue), user: base64('admin') })
   })
 })
 
@@ -316,7 +316,7 @@ it.each([
 ])('reports the tool that manages an object with %j', async (metadata, owner) => {
   const ref = newRef()
   await kubectl('create', configMap(ref, { a: 'one' }, metadata).replace('NAME', ref.name))
-  for (const plan of [await edit(ref, 'a: one', 'a: two'), await planOperation(ref, deletion)])
+  for (const plan of [await planEdit(ref, 'a: one', 'a: two'), await planOperation(ref, deletion)])
     expect(/Managed by (.*?)\./.exec(warningsOf(plan))?.[1]).toBe(owner)
 })
 
@@ -333,14 +333,14 @@ describe.skipIf(findTool('helm') === undefined)('with Helm 4', () => {
   it('warns that an edit will break the next upgrade, which succeeds after an undo', async () => {
     const ref = newRef()
     await upgrade(ref, configMap(ref, { a: 'one' }))
-    const plan = await edit(ref, 'a: one', 'a: two')
+    const plan = await planEdit(ref, 'a: one', 'a: two')
     expect(warningsOf(plan)).toContain(`Managed by Helm release ${ref.name}.`)
     expect(warningsOf(plan)).toMatch(/helm upgrade will fail .* data\.a\./)
     const run = await send(plan)
     await expect(upgrade(ref, configMap(ref, { a: 'three' }))).rejects.toThrow(/conflict/)
-    const inverse = await undo(run)
-    expect(warningsOf(inverse)).not.toContain('will fail')
-    await send(inverse)
+    const undoPlan = await planUndo(run)
+    expect(warningsOf(undoPlan)).not.toContain('will fail')
+    await send(undoPlan)
     await upgrade(ref, configMap(ref, { a: 'three' }))
     expect(await getData(ref)).toEqual({ a: 'three' })
   })
@@ -353,7 +353,7 @@ describe.skipIf(findTool('helm') === undefined)('with Helm 4', () => {
     )
     const restart = await planOperation(ref, { type: 'restart' })
     expect(warningsOf(restart)).not.toContain('will fail')
-    expect(warningsOf(await undo(await send(restart)))).toContain('triggers a rollout')
+    expect(warningsOf(await planUndo(await send(restart)))).toContain('triggers a rollout')
     await upgrade(ref, deployment(ref, { image: 'app:2' }))
   })
 })
@@ -402,7 +402,7 @@ webhooks:
     stderr: expect.stringContaining('Cannot preview'),
   })
   expect(await getData(ref)).toEqual({ a: 'two' })
-  await send(edit(ref, 'a: two', 'a: three'))
+  await send(planEdit(ref, 'a: two', 'a: three'))
   expect(await getData(ref)).toEqual({ a: 'three' })
   await send(planOperation(secret, { type: 'keys', set: { a: Buffer.from('new-password') } }))
   expect(JSON.stringify(await app.get(secret))).not.toContain('old-password')

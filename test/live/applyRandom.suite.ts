@@ -15,7 +15,7 @@ import { SeededRandom } from './patchRandom.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const seed = Number(process.env.APPLY_SEED ?? 20_260)
-const count = Number(process.env.APPLY_COUNT ?? (isSoak ? 200 : 60))
+const editCount = Number(process.env.APPLY_COUNT ?? (isSoak ? 200 : 60))
 /** The number of dry runs for each object. */
 const editsPerObject = 10
 
@@ -127,9 +127,9 @@ const versionOf = ({ metadata }: KubeObject): string | undefined => metadata.res
 /** Returns the sorted managedFields without timestamps. */
 function normalizeManagedFields({ metadata }: KubeObject): unknown {
   const entries = (metadata.managedFields ?? []).map(({ time: _time, ...entry }) => entry)
-  const name = ({ manager, operation, subresource }: (typeof entries)[number]): string =>
+  const sortKey = ({ manager, operation, subresource }: (typeof entries)[number]): string =>
     `${operation} ${manager} ${subresource}`
-  return entries.sort((a, b) => (name(a) < name(b) ? -1 : 1))
+  return entries.sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1))
 }
 
 /** Removes nulls, empty maps and empty lists, which some storage backends drop. */
@@ -161,13 +161,13 @@ function parseConflicts({ message }: AppError): readonly string[] {
 }
 
 it('predicts the same object and conflicts as the API server', {
-  timeout: 300_000 + count * 1000,
+  timeout: 300_000 + editCount * 1000,
 }, async () => {
-  let agreed = 0
-  let conflicted = 0
-  let rejected = 0
+  let matchCount = 0
+  let conflictCount = 0
+  let rejectedCount = 0
   const differences: unknown[] = []
-  for (let index = 0; index < count; index += editsPerObject) {
+  for (let index = 0; index < editCount; index += editsPerObject) {
     const random = new SeededRandom(seed + index)
     const kind = kinds[(index / editsPerObject) % kinds.length] ?? kinds[0]
     const name = `o${index}`
@@ -181,7 +181,10 @@ it('predicts the same object and conflicts as the API server', {
     if (random.isOneIn(2)) {
       const live = await harness.get(ref)
       const { managedFields: _owners, ...metadata } = live.metadata
-      const changed = { ...kind.generate(random, name), metadata: { ...metadata, labels: { replaced: 'true' } } }
+      const changed = {
+        ...kind.generate(random, name),
+        metadata: { ...metadata, labels: { replaced: 'true' } },
+      }
       await send(
         ref,
         kind.resource.resource === 'services'
@@ -191,7 +194,7 @@ it('predicts the same object and conflicts as the API server', {
       )
     }
     let live = await harness.get(ref)
-    for (let edit = 0; edit < Math.min(editsPerObject, count - index); edit++) {
+    for (let edit = 0; edit < Math.min(editsPerObject, editCount - index); edit++) {
       const [manager, force, applied] = [
         random.pick(managers),
         random.isOneIn(3),
@@ -214,10 +217,10 @@ it('predicts the same object and conflicts as the API server', {
         .sort()
       if ('error' in response) {
         const { status } = response.error.body
-        if (status !== 409) rejected++
-        else conflicted++
+        if (status !== 409) rejectedCount++
+        else conflictCount++
         const expected = status === 409 ? parseConflicts(response.error) : []
-        if (JSON.stringify(expected) === JSON.stringify(conflicts)) agreed++
+        if (JSON.stringify(expected) === JSON.stringify(conflicts)) matchCount++
         else
           differences.push({
             index,
@@ -240,7 +243,7 @@ it('predicts the same object and conflicts as the API server', {
           isEqual(predictedObject, serverObject) &&
           isEqual(predictedOwners, expected)
         )
-          agreed++
+          matchCount++
         else
           differences.push({
             ...{ index, edit, manager, force, conflicts },
@@ -252,11 +255,11 @@ it('predicts the same object and conflicts as the API server', {
       }
     }
   }
-  reportFigure('apply.predicted', `${agreed}/${count}`, `edits from seed ${seed}`, 'all')
-  console.log(`${conflicted} conflicts, ${rejected} other rejections`)
+  reportFigure('apply.predicted', `${matchCount}/${editCount}`, `edits from seed ${seed}`, 'all')
+  console.log(`${conflictCount} conflicts, ${rejectedCount} other rejections`)
   expect(differences.slice(0, 3)).toEqual([])
-  expect(agreed).toBe(count)
-  expect(conflicted).toBeGreaterThan(count / 20)
+  expect(matchCount).toBe(editCount)
+  expect(conflictCount).toBeGreaterThan(editCount / 20)
 })
 
 function isEqual(a: unknown, b: unknown): boolean {

@@ -78,9 +78,9 @@ type Fields = Record<string, unknown>
 
 const letters = ['a', 'b', 'c'] as const
 
-function randomFields(random: SeededRandom, fields: Record<string, () => unknown>, chance = 2): Fields {
+function randomFields(random: SeededRandom, fields: Record<string, () => unknown>, oneIn = 2): Fields {
   return Object.fromEntries(
-    Object.entries(fields).flatMap(([name, make]) => (random.isOneIn(chance) ? [[name, make()]] : [])),
+    Object.entries(fields).flatMap(([name, make]) => (random.isOneIn(oneIn) ? [[name, make()]] : [])),
   )
 }
 

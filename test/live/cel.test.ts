@@ -36,13 +36,13 @@ const formatMismatches = (queries: readonly CelQuery[], diffs: readonly (readonl
 
 /** Returns the microseconds per call in the fastest round, to reduce noise from machine load. */
 function benchmark(runs: number, run: () => unknown): number {
-  let best = Number.POSITIVE_INFINITY
+  let bestUs = Number.POSITIVE_INFINITY
   for (let round = 0; round < 20; round++) {
     const startedAt = performance.now()
     for (let count = 0; count < runs; count++) run()
-    best = Math.min(best, ((performance.now() - startedAt) / runs) * 1000)
+    bestUs = Math.min(bestUs, ((performance.now() - startedAt) / runs) * 1000)
   }
-  return best
+  return bestUs
 }
 
 describe('CEL performance', () => {
@@ -61,28 +61,28 @@ describe('CEL performance', () => {
 
 describe('CEL compared with upstream', () => {
   requireOracle('cel')
-  const known = readKnownDifferences()
-  const reproduced = new Set<string>()
-  let total = 0
-  let matched = 0
+  const knownDifferences = readKnownDifferences()
+  const reproducedDifferences = new Set<string>()
+  let totalCount = 0
+  let matchCount = 0
 
   it.each(listCoreFiles())('agrees on types, values, errors and costs: %s', { timeout: timeoutMs }, file => {
     const cases = readCases(file)
     const diffs = compareWithOracle(cases)
-    const newDiffs = cases.map(({ expr }, index) => (known.has(expr) ? [] : (diffs[index] ?? [])))
+    const newDiffs = cases.map(({ expr }, index) => (knownDifferences.has(expr) ? [] : (diffs[index] ?? [])))
     cases.forEach(({ expr }, index) => {
-      if (known.has(expr) && diffs[index]?.length) reproduced.add(expr)
+      if (knownDifferences.has(expr) && diffs[index]?.length) reproducedDifferences.add(expr)
     })
-    total += cases.length
-    matched += diffs.filter(({ length }) => length === 0).length
+    totalCount += cases.length
+    matchCount += diffs.filter(({ length }) => length === 0).length
     expect(formatMismatches(cases, newDiffs)).toEqual([])
   })
 
   it('reproduces every known difference', () => {
-    expect([...known.keys()].filter(expr => !reproduced.has(expr))).toEqual([])
-    expect(total).toBeGreaterThan(1000)
-    reportFigure('cel.core', `${matched + reproduced.size}/${total}`, 'expressions', 'all')
-    reportFigure('cel.core.known-differences', reproduced.size, 'expressions', '<= 20')
+    expect([...knownDifferences.keys()].filter(expr => !reproducedDifferences.has(expr))).toEqual([])
+    expect(totalCount).toBeGreaterThan(1000)
+    reportFigure('cel.core', `${matchCount + reproducedDifferences.size}/${totalCount}`, 'expressions', 'all')
+    reportFigure('cel.core.known-differences', reproducedDifferences.size, 'expressions', '<= 20')
   })
 
   it('agrees on random expressions', { timeout: timeoutMs }, () => {

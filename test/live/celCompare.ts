@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer'
-import { typeText } from '#shared/cel/check/types.ts'
+import { formatRuntimeType } from '#shared/cel/check/types.ts'
 import type { Compiled, Evaluation } from '#shared/cel/environment.ts'
 import { printDouble } from '#shared/cel/values/numbers.ts'
 import {
@@ -55,7 +55,7 @@ export function evaluateInOracle(
 export function evaluateLocally(compiled: Compiled, evaluate: (compiled: Compiled) => Evaluation): CelResult {
   if (compiled.issues.length > 0) return { issues: compiled.message, cost: 0 }
   const { result, cost } = evaluate(compiled)
-  const type = typeText(compiled.type)
+  const type = formatRuntimeType(compiled.type)
   return result instanceof CelError
     ? { type, error: result.message, cost }
     : { type, value: toOracleValue(result), cost }
@@ -68,8 +68,8 @@ export function diffResults(expected: CelResult, actual: CelResult): readonly st
       ? []
       : [`issues: ${expected.issues}\n  but got: ${actual.issues}`]
   return (['value', 'error', 'cost', 'type'] as const).flatMap(field => {
-    const [theirs, ours] = [JSON.stringify(expected[field]), JSON.stringify(actual[field])]
-    return theirs === ours ? [] : [`${field}: ${theirs} but got: ${ours}`]
+    const [expectedJson, actualJson] = [JSON.stringify(expected[field]), JSON.stringify(actual[field])]
+    return expectedJson === actualJson ? [] : [`${field}: ${expectedJson} but got: ${actualJson}`]
   })
 }
 

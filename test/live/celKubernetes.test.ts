@@ -20,7 +20,7 @@ const files = readdirSync(caseFolder)
 
 describe('Kubernetes CEL libraries compared with upstream', () => {
   requireOracle('cel')
-  let [total, matched] = [0, 0]
+  let [totalCount, matchCount] = [0, 0]
 
   it.each(files)('agrees on types, values, errors and costs: %s', file => {
     const cases = readKubernetesCases(file)
@@ -29,13 +29,13 @@ describe('Kubernetes CEL libraries compared with upstream', () => {
       const diffs = diffKubernetesResults(expected[index] ?? { cost: 0 }, evaluateCase(testCase))
       return diffs.length === 0 ? [] : [`${testCase.expr}\n  ${diffs.join('\n  ')}`]
     })
-    total += cases.length
-    matched += cases.length - mismatches.length
+    totalCount += cases.length
+    matchCount += cases.length - mismatches.length
     expect(mismatches).toEqual([])
   })
 
   it('covers at least 600 expressions', () => {
-    reportFigure('cel.kubernetes', `${matched}/${total}`, 'expressions', 'all')
-    expect(total).toBeGreaterThanOrEqual(600)
+    reportFigure('cel.kubernetes', `${matchCount}/${totalCount}`, 'expressions', 'all')
+    expect(totalCount).toBeGreaterThanOrEqual(600)
   })
 })

@@ -172,7 +172,7 @@ function evaluateRuleCase(testCase: KubernetesCase): CelResult {
     isRoot: testCase.root === true,
     hasOptionalOldSelf: false,
   })
-  const rule = rules.rule(testCase.expr)
+  const rule = rules.compileRule(testCase.expr)
   if (rule === null) return { issues: 'not exposed', cost: 0 }
   const evaluate = (): Evaluation =>
     rules.evaluate(rule, { self: testCase.object, oldSelf: testCase.oldObject ?? null })

@@ -53,7 +53,22 @@ const leaves: Readonly<Record<Kind, readonly string[]>> = {
   time: ["timestamp('2026-01-02T03:04:05Z')", 'timestamp(0)', "timestamp('2024-02-29T12:00:00+02:00')"],
 }
 
-const infix: readonly string[] = ['+', '-', '*', '/', '%', '==', '!=', '<', '<=', '>', '>=', 'in', '&&', '||']
+const infixOperators: readonly string[] = [
+  '+',
+  '-',
+  '*',
+  '/',
+  '%',
+  '==',
+  '!=',
+  '<',
+  '<=',
+  '>',
+  '>=',
+  'in',
+  '&&',
+  '||',
+]
 const quantifiers = ['all', 'exists', 'exists_one', 'filter', 'map'] as const
 const zones = ["'UTC'", "'Europe/Berlin'", "'-03:30'"]
 
@@ -112,7 +127,7 @@ export class ExpressionGenerator {
     switch (kind) {
       case 'int':
         return this.#pick([
-          () => `(${operand('int')} ${this.#pick(infix.slice(0, 5))} ${operand('int')})`,
+          () => `(${operand('int')} ${this.#pick(infixOperators.slice(0, 5))} ${operand('int')})`,
           () => `-(${operand('int')})`,
           () => `size(${operand(this.#pick(['text', 'list', 'map', 'dyn']))})`,
           () => `${operand('list')}.size()`,
@@ -123,12 +138,12 @@ export class ExpressionGenerator {
         ])()
       case 'uint':
         return this.#pick([
-          () => `(${operand('uint')} ${this.#pick(infix.slice(0, 5))} ${operand('uint')})`,
+          () => `(${operand('uint')} ${this.#pick(infixOperators.slice(0, 5))} ${operand('uint')})`,
           () => `uint(${operand('int')})`,
         ])()
       case 'double':
         return this.#pick([
-          () => `(${operand('double')} ${this.#pick(infix.slice(0, 4))} ${operand('double')})`,
+          () => `(${operand('double')} ${this.#pick(infixOperators.slice(0, 4))} ${operand('double')})`,
           () => `double(${operand('int')})`,
         ])()
       case 'text':
@@ -152,7 +167,7 @@ export class ExpressionGenerator {
           () => `dyn(${operand(this.#pick(kinds))})`,
           () => `${operand('dyn')}.${this.#pick(['spec', 'list', 'name', 'missing', 'replicas'])}`,
           () => `${operand('dyn')}[${operand(this.#pick(['int', 'text', 'dyn']))}]`,
-          () => `(${operand('dyn')} ${this.#pick(infix)} ${operand(this.#pick(kinds))})`,
+          () => `(${operand('dyn')} ${this.#pick(infixOperators)} ${operand(this.#pick(kinds))})`,
         ])()
       case 'optional':
         return this.#pick([

@@ -19,8 +19,8 @@ import { reportFigure } from './figures.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const expressions = samplePolicyExpressions()
-const accepted = expressions.filter(compiles)
-const rejected = expressions.filter(item => !compiles(item))
+const validExpressions = expressions.filter(compiles)
+const invalidExpressions = expressions.filter(item => !compiles(item))
 
 let cluster: Cluster
 let server: ApiServer
@@ -32,7 +32,7 @@ beforeAll(async () => {
   server = new ApiServer(cluster)
   base = await readBase(server, Number(/^v1\.(\d+)/.exec(cluster.version)?.[1]))
   const writer = new Writer(server, base.resources)
-  objects = buildCelPolicies(accepted)
+  objects = buildCelPolicies(validExpressions)
   await inParallel(objects, 8, object => writer.put(object))
   await waitForAdmissionSync(server, writer, 'cel')
 })
@@ -69,15 +69,15 @@ it('produces the same values, runtime errors and compile errors as the API serve
     'expressions',
     'all',
   )
-  console.log(`${accepted.length} have values or errors, ${rejected.length} are rejected`)
+  console.log(`${validExpressions.length} have values or errors, ${invalidExpressions.length} are rejected`)
   expect(mismatches).toEqual([])
   expect(expressions.length).toBeGreaterThanOrEqual(150)
 })
 
 /** Returns the warnings that only the server or only the library produces. */
 async function diffValues(): Promise<readonly string[]> {
-  const groups = [...Map.groupBy(accepted, ({ policy }) => policy).keys()]
-  const mismatches = await inParallel(groups, 6, async policy => {
+  const policyNames = [...Map.groupBy(validExpressions, ({ policy }) => policy).keys()]
+  const mismatches = await inParallel(policyNames, 6, async policy => {
     const record = await sendAndRecord({
       ...{ id: policy, operation: 'create', group: '', version: 'v1', resource: 'configmaps' },
       ...{
@@ -99,7 +99,7 @@ async function diffValues(): Promise<readonly string[]> {
 
 /** Returns the rejection messages that differ between the server and the library. */
 async function diffRejections(): Promise<readonly string[]> {
-  const policies = buildCelPolicies(rejected).filter(({ kind }) => kind.endsWith('Policy'))
+  const policies = buildCelPolicies(invalidExpressions).filter(({ kind }) => kind.endsWith('Policy'))
   const mismatches = await inParallel(policies, 6, async object => {
     const { name } = object.metadata
     const record = await sendAndRecord({

@@ -58,13 +58,13 @@ async function runBoth(...args: readonly string[]) {
 it('prints the same header, rows and cells as kubectl get', async () => {
   const mismatches: string[] = []
   for (const kind of printedKinds) {
-    const difference = async () => {
+    const findDifference = async () => {
       const { actual, expected, elapsedMs } = await runBoth(kind, '-A', '-o', 'wide')
       return diffTables(parseTable(actual), parseTable(expected), elapsedMs)[0]
     }
     // Controllers can change a list, such as Events, between the two requests.
-    const first = (await difference()) && (await difference()) && (await difference())
-    if (first !== undefined) mismatches.push(`${kind}: ${first}`)
+    const difference = (await findDifference()) && (await findDifference()) && (await findDifference())
+    if (difference !== undefined) mismatches.push(`${kind}: ${difference}`)
   }
   reportFigure(
     'commands.equal',
@@ -106,8 +106,8 @@ it('selects objects by name, label, field and namespace like kubectl', async () 
     expect(actual.trim().split('\n').length).toBeGreaterThan(1)
     expect(actual).toBe(expected)
   }
-  const several = await gatehouse('get', 'cm', '-n', 'lists,kube-system')
-  expect(new Set(parseTable(several.stdout).rows.map(([namespace]) => namespace))).toEqual(
+  const multiNamespace = await gatehouse('get', 'cm', '-n', 'lists,kube-system')
+  expect(new Set(parseTable(multiNamespace.stdout).rows.map(([namespace]) => namespace))).toEqual(
     new Set(['lists', 'kube-system']),
   )
 })

@@ -13,8 +13,8 @@ let app: RunningApp
 let context: string
 let folder: string
 
-const ignored = { serverFields: true, defaults: true, paths: [] }
-const rules = { ...ignored, paths: { configmaps: ['metadata.labels.noise'] } }
+const ignoreOptions = { serverFields: true, defaults: true, paths: [] }
+const rules = { ...ignoreOptions, paths: { configmaps: ['metadata.labels.noise'] } }
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const secrets = { group: '', version: 'v1', resource: 'secrets' }
 
@@ -40,18 +40,20 @@ afterAll(async () => {
 })
 
 it('finds no differences within one context, and reports objects that exist in only one', async () => {
-  const params = { after: context, resource: configMaps, namespaces: [], ignore: ignored }
+  const params = { after: context, resource: configMaps, namespaces: [], ignore: ignoreOptions }
   const selfComparison = app.client.open('compare.kind', { ...params, before: context })
-  const same = await selfComparison.until(({ phase }) => phase !== 'reading')
+  const selfResult = await selfComparison.until(({ phase }) => phase !== 'reading')
   selfComparison.close()
   const { stdout } = await cluster.kubectl(['get', 'configmaps', '-A', '-o', 'name'])
-  expect(same).toMatchObject({
+  expect(selfResult).toMatchObject({
     phase: 'done',
     counts: { same: stdout.trim().split('\n').length, different: 0, onlyBefore: 0, onlyAfter: 0 },
   })
   await app.client.call('contexts.open', { context: 'sample' })
   const sessions = app.client.open('contexts.sessions', {})
-  await sessions.until(all => all.some(session => session.context === 'sample' && session.phase === 'ready'))
+  await sessions.until(states =>
+    states.some(session => session.context === 'sample' && session.phase === 'ready'),
+  )
   sessions.close()
   const sampleComparison = app.client.open('compare.kind', { ...params, before: 'sample' })
   const result = await sampleComparison.until(({ phase }) => phase !== 'reading')
@@ -73,14 +75,14 @@ it('masks Secrets from YAML and from the cluster alike, so equal values compare 
   })
   const { object } = await view.until(state => state.object !== null)
   view.close()
-  const masked = async (other: string) =>
+  const maskSecretData = async (other: string) =>
     (
       await app.client.call('compare.maskSecret', {
         secret: { data: { same: 'MQ==' }, stringData: { other } },
       })
     ).data
-  expect(await masked('aaaa')).toEqual(object?.data)
-  expect(await masked('bbbb')).not.toEqual(object?.data)
+  expect(await maskSecretData('aaaa')).toEqual(object?.data)
+  expect(await maskSecretData('bbbb')).not.toEqual(object?.data)
 })
 
 it('compares a folder of manifests with the cluster by dry run, without writing', async () => {
@@ -90,7 +92,10 @@ it('compares a folder of manifests with the cluster by dry run, without writing'
     join(folder, 'deep/b.yml'),
     encodeText(manifest('absent', '1').replaceAll('\n', '\r\n'), { charset: 'utf-16le', hasMark: true }),
   )
-  await writeFile(join(folder, 'deep/c.json'), '{"apiVersion":"v1","kind":"UnknownKind","metadata":{"name":"x"}}')
+  await writeFile(
+    join(folder, 'deep/c.json'),
+    '{"apiVersion":"v1","kind":"UnknownKind","metadata":{"name":"x"}}',
+  )
   await writeFile(join(folder, 'deep/d.yaml'), secret('one', 'cccc'))
   await writeFile(join(folder, 'broken.yaml'), 'kind: A\nopen: "quote')
   await writeFile(
@@ -143,8 +148,10 @@ it('reports a missing path', async () => {
 
 it('detects a difference that follows many large objects', async () => {
   const path = join(folder, 'large.yaml')
-  const large = Array.from({ length: 60 }, (_, index) => manifest(`large-${index}`, 'x'.repeat(70_000)))
-  await writeFile(path, [...large, manifest('changed', '2')].join('---\n'))
+  const largeManifests = Array.from({ length: 60 }, (_, index) =>
+    manifest(`large-${index}`, 'x'.repeat(70_000)),
+  )
+  await writeFile(path, [...largeManifests, manifest('changed', '2')].join('---\n'))
   const drift = app.client.open('compare.drift', { context, path, namespace: '', rules })
   const { counts } = await drift.until(({ phase }) => phase === 'done' || phase === 'failed')
   expect(counts).toMatchObject({ missing: 60, different: 1 })

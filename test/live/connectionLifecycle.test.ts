@@ -21,7 +21,7 @@ let proxy: FaultProxy
 let gatehouse: RunningApp
 let sessions: OpenStream<'contexts.sessions'>
 /** Context IDs by name. */
-const ids = new Map<string, string>()
+const contextIds = new Map<string, string>()
 const views = new Map<string, WatchedView>()
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const contextCount = isSoak ? 20 : 3
@@ -34,7 +34,7 @@ beforeAll(async () => {
   await cluster.apply(viewerBinding)
   await writePlugin('admin-token')
   gatehouse = await startGatehouse({ kubeconfig: await writeContexts() })
-  for (const { name, id } of gatehouse.contexts) ids.set(name, id)
+  for (const { name, id } of gatehouse.contexts) contextIds.set(name, id)
   sessions = gatehouse.client.open('contexts.sessions', {})
   for (const name of ['direct', 'proxied', 'plugin', 'viewer']) {
     await gatehouse.openContext(name)
@@ -52,7 +52,7 @@ afterAll(async () => {
 })
 beforeEach(() => proxy.clearFaults())
 
-const idOf = (name: string): string => ids.get(name) ?? ''
+const idOf = (name: string): string => contextIds.get(name) ?? ''
 const getView = (name: string): WatchedView => views.get(name) as WatchedView
 const pluginFile = (): string => join(cluster.dir, 'lifecycle', 'plugin')
 
@@ -125,7 +125,7 @@ async function waitForSession(
   predicate: (state: SessionState) => boolean,
 ): Promise<SessionState> {
   const matches = (state: SessionState): boolean => state.context === idOf(name) && predicate(state)
-  const states = await sessions.until(all => all.some(matches))
+  const states = await sessions.until(list => list.some(matches))
   return states.find(matches) as SessionState
 }
 
@@ -250,12 +250,18 @@ it('updates discovery and open lists when a CRD is changed, deleted and recreate
     discovery.until(({ resources }) =>
       resources.some(item => item.resource === 'widgets' && item.version === version && item.preferred),
     )
-  await cluster.kubectl(['delete', 'crd', 'widgets.lifecycle.example.com', '--ignore-not-found', '--timeout=30s'])
+  await cluster.kubectl([
+    'delete',
+    'crd',
+    'widgets.lifecycle.example.com',
+    '--ignore-not-found',
+    '--timeout=30s',
+  ])
   await cluster.apply(crd({ v1beta1: true }, 'v1beta1'))
   await waitForPreferred('v1beta1')
-  const wicks = { group: 'lifecycle.example.com', version: 'v1beta1', resource: 'widgets' }
+  const widgets = { group: 'lifecycle.example.com', version: 'v1beta1', resource: 'widgets' }
   const view = watchView(onFrame =>
-    gatehouse.client.open('tables.view', tableViewParams(idOf('direct'), wicks), onFrame),
+    gatehouse.client.open('tables.view', tableViewParams(idOf('direct'), widgets), onFrame),
   )
   await view.stream.until(isLive)
   await cluster.apply(crd({ v1beta1: true, v1: true }, 'v1'))
@@ -273,12 +279,12 @@ it('updates discovery and open lists when a CRD is changed, deleted and recreate
 })
 
 it('reconnects many contexts after a sleep with a bounded number of requests', async () => {
-  const opened: { readonly view: WatchedView; readonly kind: string }[] = []
+  const openViews: { readonly view: WatchedView; readonly kind: string }[] = []
   for (let index = 0; index < contextCount; index++) {
     const { id } = await gatehouse.openContext(`extra-${index}`)
     for (const kind of watchedKinds) {
       const resource = { group: '', version: 'v1', resource: kind }
-      opened.push({
+      openViews.push({
         view: watchView(onFrame =>
           gatehouse.client.open('tables.view', tableViewParams(id, resource), onFrame),
         ),
@@ -286,17 +292,17 @@ it('reconnects many contexts after a sleep with a bounded number of requests', a
       })
     }
   }
-  for (const { view } of opened) await view.stream.until(isLive)
-  const total = (requests: Readonly<Record<string, number>>): number =>
+  for (const { view } of openViews) await view.stream.until(isLive)
+  const sumRequests = (requests: Readonly<Record<string, number>>): number =>
     Object.values(requests).reduce((sum, count) => sum + count, 0)
   process.kill(gatehouse.app.pid, 'SIGSTOP')
   await new Promise(resolve => setTimeout(resolve, 6000))
   await proxy.cut()
   const row = await createConfigMap()
-  const before = total((await proxy.stats()).requests)
+  const requestsBefore = sumRequests((await proxy.stats()).requests)
   const start = performance.now()
   process.kill(gatehouse.app.pid, 'SIGCONT')
-  for (const { view, kind } of opened) {
+  for (const { view, kind } of openViews) {
     // Receiving the missed change proves that the watch has reconnected.
     const hasNewRow = (): boolean =>
       kind !== 'configmaps' || view.receiver.window().some(({ name }) => name === row)
@@ -306,14 +312,14 @@ it('reconnects many contexts after a sleep with a bounded number of requests', a
   reportBudget('life.herd.back', elapsedSince(start), 'ms', 5000)
   // For kinds without a new row, the wait above can match a stale frame, so check them again.
   await expect
-    .poll(() => opened.filter(({ view }) => view.stream.value === null || !isLive(view.stream.value)))
+    .poll(() => openViews.filter(({ view }) => view.stream.value === null || !isLive(view.stream.value)))
     .toEqual([])
-  const requests = total((await proxy.stats()).requests) - before
+  const requests = sumRequests((await proxy.stats()).requests) - requestsBefore
   // Each view needs a watch and a resourceVersion check, and each session a few requests. Allow for a retry.
-  const maxRequests = (opened.length + 4 * contextCount) * 4
+  const maxRequests = (openViews.length + 4 * contextCount) * 4
   reportFigure('life.herd.requests', requests, 'requests', `<= ${maxRequests}`)
   expect(requests).toBeLessThanOrEqual(maxRequests)
-  for (const { view } of opened) view.close()
+  for (const { view } of openViews) view.close()
   for (let index = 0; index < contextCount; index++) {
     await gatehouse.client.call('contexts.close', { context: idOf(`extra-${index}`) })
   }
@@ -345,10 +351,10 @@ it('recovers from an API server restart and from an etcd restore', async () => {
   await rm(etcd, { recursive: true })
   await cp(backup, etcd, { recursive: true })
   await cluster.bringUp()
-  const restored = performance.now()
+  const restoredAt = performance.now()
   expect(await waitUntilEqual(cluster, 'configmaps', view)).toEqual([])
   expect(hasRow('direct', row)).toBe(false)
-  reportBudget('life.restored.equal', elapsedSince(restored), 'ms', 15_000)
+  reportBudget('life.restored.equal', elapsedSince(restoredAt), 'ms', 15_000)
 })
 
 /** Waits until the port refuses connections and returns the time. */

@@ -5,7 +5,7 @@ import { mapOptions, startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()
-const timeout = 60_000
+const timeoutMs = 60_000
 
 it('reports an Ingress in every view while a NetworkPolicy blocks its backend', async ({
   onTestFinished,
@@ -17,7 +17,8 @@ it('reports an Ingress in every view while a NetworkPolicy blocks its backend', 
         input: objects.map(item => JSON.stringify(item)).join('\n'),
       })
     ).stderr
-  const allow = (port: number | string) => policy({ ingress: [{ from: fromEdge, ports: [{ port }] }] })
+  const policyAllowingPort = (port: number | string) =>
+    policy({ ingress: [{ from: fromEdge, ports: [{ port }] }] })
   // Pods are rejected until their namespace has its ServiceAccount.
   await expect.poll(() => kubectl('apply -f -', routeObjects)).toBe('')
   const app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
@@ -28,24 +29,24 @@ it('reports an Ingress in every view while a NetworkPolicy blocks its backend', 
   const waitForProblem = (isListed: boolean) =>
     stream.until(
       ({ complete, problems }) => complete && problems.some(item => item.title === title) === isListed,
-      timeout,
+      timeoutMs,
     )
   await waitForProblem(false)
 
-  await kubectl('apply -f -', [allow(80)])
+  await kubectl('apply -f -', [policyAllowingPort(80)])
   expect((await waitForProblem(true)).problems.find(item => item.title === title)).toMatchObject({
     code: 'networkPolicy',
     responsible: { kind: 'NetworkPolicy', namespace: 'store', name: 'web' },
     affected: [{ kind: 'Ingress', name: 'site' }],
   })
-  await kubectl('apply -f -', [allow('http')])
+  await kubectl('apply -f -', [policyAllowingPort('http')])
   await waitForProblem(false)
   await kubectl('label namespace edge role-')
   await waitForProblem(true)
 
   const { groups } = await app.client
     .open('graph.map', { context, scope: { type: 'namespace', namespace: 'store' }, options: mapOptions })
-    .until(({ complete }) => complete, timeout)
+    .until(({ complete }) => complete, timeoutMs)
   expect(groups.flatMap(({ nodes }) => nodes).map(({ cause }) => cause?.title)).toContain(title)
   for (const command of [['problems'], ['tree', 'ingress/site']]) {
     const args = [...command, '-n', 'store', '--kubeconfig', cluster.kubeconfig]

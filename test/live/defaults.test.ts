@@ -34,8 +34,8 @@ const randomQueries = (size: number, invalidRate = 0): readonly DefaultsQuery[] 
 
 /** Removes `timeAdded`, which the server sets to the current time. */
 function withoutTimeAdded(value: unknown): unknown {
-  return JSON.parse(JSON.stringify(value), function (this: unknown, key, inner) {
-    return key === 'timeAdded' ? undefined : inner
+  return JSON.parse(JSON.stringify(value), function (this: unknown, key, fieldValue) {
+    return key === 'timeAdded' ? undefined : fieldValue
   })
 }
 
@@ -62,16 +62,17 @@ const groupOf = (apiVersion: string) => (apiVersion.includes('/') ? apiVersion.s
 
 /** Generates autoscaling/v1 HPAs that carry v2-only fields in annotations. */
 function v1Autoscalers(): readonly DefaultsQuery[] {
-  const old = { group: 'autoscaling', version: 'v1', kind: 'HorizontalPodAutoscaler' }
+  const v1Kind = { group: 'autoscaling', version: 'v1', kind: 'HorizontalPodAutoscaler' }
   return randomQueries(count).flatMap(({ apiVersion, kind, object }) => {
     const input = { ...(object as JsonObject), apiVersion, kind }
-    const converted = apiVersion === 'autoscaling/v2' && kind === old.kind ? convertBuiltIn(input, old) : null
+    const converted =
+      apiVersion === 'autoscaling/v2' && kind === v1Kind.kind ? convertBuiltIn(input, v1Kind) : null
     return converted === null ? [] : [{ apiVersion: 'autoscaling/v1', kind, object: converted }]
   })
 }
 
 /** Pairs each object with every other version of its kind. Skips objects that change when defaulted twice. */
-function conversions(queries: readonly DefaultsQuery[]): readonly Required<DefaultsQuery>[] {
+function toConversionQueries(queries: readonly DefaultsQuery[]): readonly Required<DefaultsQuery>[] {
   return queries.flatMap(query => {
     const kind = toGroupVersionKind(query)
     const { object } = withDefaults(kind, query.object as JsonObject)
@@ -105,23 +106,23 @@ describe('defaulting performance', () => {
     const deployment = { metadata: { name: 'web' }, spec }
     const kind = { group: 'apps', version: 'v1', kind: 'Deployment' }
     expect(JSON.stringify(withDefaults(kind, deployment))).toContain('"replicas":1')
-    let best = Number.POSITIVE_INFINITY
+    let bestUs = Number.POSITIVE_INFINITY
     for (let round = 0; round < 20; round++) {
       const startedAt = performance.now()
       for (let run = 0; run < 200; run++) withDefaults(kind, deployment)
-      best = Math.min(best, ((performance.now() - startedAt) / 200) * 1000)
+      bestUs = Math.min(bestUs, ((performance.now() - startedAt) / 200) * 1000)
     }
-    reportBudget('defaults.deployment', best, 'us', 200)
+    reportBudget('defaults.deployment', bestUs, 'us', 200)
   })
 })
 
 describe('built-in types compared with upstream', () => {
   requireOracle('defaults')
-  let total = 0
-  let matched = 0
+  let totalCount = 0
+  let totalMatches = 0
   const tally = (diffs: readonly (readonly string[])[]) => {
-    total += diffs.length
-    matched += diffs.filter(({ length }) => length === 0).length
+    totalCount += diffs.length
+    totalMatches += diffs.filter(({ length }) => length === 0).length
   }
 
   it.for([
@@ -151,7 +152,7 @@ describe('built-in types compared with upstream', () => {
   })
 
   it('converts objects to other versions identically', { timeout: timeoutMs }, () => {
-    const pairs = conversions([...randomQueries(count), ...v1Autoscalers()]).flatMap(query => {
+    const pairs = toConversionQueries([...randomQueries(count), ...v1Autoscalers()]).flatMap(query => {
       const converted = convertBuiltIn(query.object as JsonObject, toGroupVersionKind(query.to))
       return converted === null ? [] : [{ query, converted }]
     })
@@ -181,8 +182,8 @@ describe('built-in types compared with upstream', () => {
   })
 
   it('matches on every object', () => {
-    reportFigure('admission.defaults.oracle', `${matched}/${total}`, 'objects', 'all')
-    expect(total).toBeGreaterThan(1000)
-    expect(matched).toBe(total)
+    reportFigure('admission.defaults.oracle', `${totalMatches}/${totalCount}`, 'objects', 'all')
+    expect(totalCount).toBeGreaterThan(1000)
+    expect(totalMatches).toBe(totalCount)
   })
 })

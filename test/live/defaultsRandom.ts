@@ -135,7 +135,7 @@ const valuesByField: ReadonlyMap<string, readonly Json[]> = new Map(
   }),
 )
 
-const keys = {
+const mapKeys = {
   resources: ['cpu', 'memory', 'hugepages-2Mi', 'example.com/gpu', 'ephemeral-storage'],
   annotations: [
     ...['a', 'deprecated.daemonset.template.generation', 'deprecated.deployment.rollback.to'],
@@ -212,9 +212,12 @@ export class ObjectGenerator {
   }
 
   object(kindIndex: number): { readonly apiVersion: string; readonly kind: string; readonly object: Json } {
-    const half = Math.floor(kindIndex / 2)
+    const candidateIndex = Math.floor(kindIndex / 2)
     const candidates = kindIndex % 2 === 0 ? this.#kinds : this.#commonKinds
-    const { apiVersion, kind } = candidates[half % candidates.length] ?? { apiVersion: 'v1', kind: 'Pod' }
+    const { apiVersion, kind } = candidates[candidateIndex % candidates.length] ?? {
+      apiVersion: 'v1',
+      kind: 'Pod',
+    }
     const fields = this.#struct(findStructName(apiVersion, kind) ?? 'Pod', 0, this.#pick([0.2, 0.4, 0.7]))
     return { apiVersion, kind, object: { ...(fields as object), apiVersion, kind } }
   }
@@ -230,8 +233,8 @@ export class ObjectGenerator {
     const fieldChance = sparseStructs.has(name) ? density / 10 : depth > 6 ? density / 3 : density
     for (const { name: field, type } of getStruct(name).fields) {
       if (this.#random() > (depth === 0 ? 0.8 : fieldChance)) continue
-      const hint = valuesByField.has(`${name}.${field}`) ? `${name}.${field}` : field
-      fields[field] = this.#random() < 0.05 ? null : this.#maybeInvalid(type, depth, density, hint)
+      const fieldKey = valuesByField.has(`${name}.${field}`) ? `${name}.${field}` : field
+      fields[field] = this.#random() < 0.05 ? null : this.#maybeInvalid(type, depth, density, fieldKey)
     }
     if (this.#random() < 0.1) fields.unknownField = 1
     return fields
@@ -277,7 +280,7 @@ export class ObjectGenerator {
         return this.#pick(quantities)
       case 'resources':
         return Object.fromEntries(
-          keys.resources
+          mapKeys.resources
             .filter(() => this.#random() < 0.4)
             .map(key => [key, this.#pick(this.#random() < 0.1 ? tinyQuantities : quantities)]),
         )
@@ -305,7 +308,7 @@ export class ObjectGenerator {
           type.element,
           depth + 1,
           density,
-          field === 'annotations' ? keys.annotations : keys.other,
+          field === 'annotations' ? mapKeys.annotations : mapKeys.other,
         )
       case 'struct':
         return this.#struct(type.name, depth + 1, density)

@@ -161,8 +161,11 @@ it('explains in the plan which Pods will not be evicted, and skips them', async 
     'all',
   )
   expect([missing, summary]).toEqual([[], summary])
-  const allowed = await harness.plan(drain({ deleteEmptyDir: true, deleteUnmanaged: true }), node('node-1'))
-  expect(stepNames(allowed)).toEqual(expect.arrayContaining(['emptydir', 'unmanaged']))
+  const forcedPlan = await harness.plan(
+    drain({ deleteEmptyDir: true, deleteUnmanaged: true }),
+    node('node-1'),
+  )
+  expect(stepNames(forcedPlan)).toEqual(expect.arrayContaining(['emptydir', 'unmanaged']))
 })
 
 it('does not evict a Pod again after it is recreated with the same name', async () => {
@@ -246,9 +249,9 @@ it('reports the blocker on timeout, and succeeds on retry once it is removed', a
   expect(stepsOf(resumed, 'tight').map(({ phase }) => phase)).toEqual(['done'])
   // A retry still skips the blocked Pods, and the run fails because they remain.
   // NeverMet means that PDBs can frozen allow the eviction, and Stays that the drain options exclude the Pod.
-  const blocked = resumed.steps.flatMap(({ error }) => error?.reason ?? []).sort()
-  reportFigure('operations.drainBlocked', blocked.length, 'pods', '6')
-  expect([resumed.phase, blocked.join()]).toEqual([
+  const blockedReasons = resumed.steps.flatMap(({ error }) => error?.reason ?? []).sort()
+  reportFigure('operations.drainBlocked', blockedReasons.length, 'pods', '6')
+  expect([resumed.phase, blockedReasons.join()]).toEqual([
     'failed',
     'NeverMet,NeverMet,NeverMet,NeverMet,Stays,Stays',
   ])

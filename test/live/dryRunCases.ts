@@ -17,7 +17,7 @@ export interface WriteRequest {
   readonly headers?: Record<string, string>
 }
 
-const shop = '/api/v1/namespaces/shop'
+const shopPath = '/api/v1/namespaces/shop'
 const dryRun = '?dryRun=All'
 const coreObject = (kind: string, name: string, overrides: object = {}) => ({
   apiVersion: 'v1',
@@ -53,8 +53,8 @@ const replicaLimit = (spec: object) => ({
   metadata: { name: 'example' },
   spec,
 })
-const deployments = '/apis/apps/v1/namespaces/shop/deployments'
-const limits = '/apis/policy.lanternfish.example/v1/namespaces/shop/replicalimits'
+const deploymentsPath = '/apis/apps/v1/namespaces/shop/deployments'
+const limitsPath = '/apis/policy.lanternfish.example/v1/namespaces/shop/replicalimits'
 const mergePatch = 'application/merge-patch+json'
 const strategicPatch = 'application/strategic-merge-patch+json'
 const jsonPatch = 'application/json-patch+json'
@@ -65,55 +65,64 @@ const containerPatch = (fields: object) => ({
 type Case = readonly [title: string, request: WriteRequest, ignoredField?: 'message']
 /** Valid and invalid requests for every verb. `message` marks cases whose error text may differ. */
 export const dryRunCases: readonly Case[] = [
-  ['a new object', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: configMap('example') }],
+  ['a new object', { method: 'POST', path: `${shopPath}/configmaps${dryRun}`, body: configMap('example') }],
   [
     'an existing object',
-    { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: configMap('feature-flags') },
+    { method: 'POST', path: `${shopPath}/configmaps${dryRun}`, body: configMap('feature-flags') },
   ],
   [
     'a missing namespace',
     { method: 'POST', path: `/api/v1/namespaces/none/configmaps${dryRun}`, body: configMap('example') },
   ],
-  ['an invalid name', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: configMap('No_Name') }],
-  ['no name', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: configMap('') }],
-  ['too many replicas', { method: 'POST', path: deployments + dryRun, body: deployment(40) }],
-  ['a warning', { method: 'POST', path: deployments + dryRun, body: deployment(3) }],
-  ['an unknown field', { method: 'POST', path: deployments + dryRun, body: deployment(3, { unknownField: 1 }) }],
+  [
+    'an invalid name',
+    { method: 'POST', path: `${shopPath}/configmaps${dryRun}`, body: configMap('No_Name') },
+  ],
+  ['no name', { method: 'POST', path: `${shopPath}/configmaps${dryRun}`, body: configMap('') }],
+  ['too many replicas', { method: 'POST', path: deploymentsPath + dryRun, body: deployment(40) }],
+  ['a warning', { method: 'POST', path: deploymentsPath + dryRun, body: deployment(3) }],
+  [
+    'an unknown field',
+    { method: 'POST', path: deploymentsPath + dryRun, body: deployment(3, { unknownField: 1 }) },
+  ],
   [
     'an unknown field with strict validation',
     {
       method: 'POST',
-      path: `${deployments + dryRun}&fieldValidation=Strict`,
+      path: `${deploymentsPath + dryRun}&fieldValidation=Strict`,
       body: deployment(3, { unknownField: 1 }),
     },
   ],
   [
     'a wrong type',
-    { method: 'POST', path: deployments + dryRun, body: deployment('x' as unknown as number) },
+    { method: 'POST', path: deploymentsPath + dryRun, body: deployment('x' as unknown as number) },
     'message',
   ],
   [
     'no selector',
-    { method: 'POST', path: deployments + dryRun, body: deployment(3, { spec: { template: {} } }) },
+    { method: 'POST', path: deploymentsPath + dryRun, body: deployment(3, { spec: { template: {} } }) },
     'message',
   ],
-  ['an invalid dryRun', { method: 'POST', path: `${shop}/configmaps?dryRun=Some`, body: configMap('example') }],
+  [
+    'an invalid dryRun',
+    { method: 'POST', path: `${shopPath}/configmaps?dryRun=Some`, body: configMap('example') },
+  ],
   [
     'an invalid fieldValidation',
-    { method: 'POST', path: `${shop}/configmaps${dryRun}&fieldValidation=x`, body: configMap('example') },
+    { method: 'POST', path: `${shopPath}/configmaps${dryRun}&fieldValidation=x`, body: configMap('example') },
   ],
-  ['invalid JSON', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: 'not json' }, 'message'],
-  ['an array', { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: [] }, 'message'],
+  ['invalid JSON', { method: 'POST', path: `${shopPath}/configmaps${dryRun}`, body: 'not json' }, 'message'],
+  ['an array', { method: 'POST', path: `${shopPath}/configmaps${dryRun}`, body: [] }, 'message'],
   [
     'another kind',
-    { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: coreObject('Secret', 'example') },
+    { method: 'POST', path: `${shopPath}/configmaps${dryRun}`, body: coreObject('Secret', 'example') },
     'message',
   ],
   [
     'another version',
     {
       method: 'POST',
-      path: `${shop}/configmaps${dryRun}`,
+      path: `${shopPath}/configmaps${dryRun}`,
       body: { ...configMap('example'), apiVersion: 'apps/v1' },
     },
     'message',
@@ -122,7 +131,7 @@ export const dryRunCases: readonly Case[] = [
     'another namespace',
     {
       method: 'POST',
-      path: `${shop}/configmaps${dryRun}`,
+      path: `${shopPath}/configmaps${dryRun}`,
       body: configMap('example', { metadata: { name: 'example', namespace: 'payments' } }),
     },
   ],
@@ -132,18 +141,22 @@ export const dryRunCases: readonly Case[] = [
   ],
   [
     'an unsupported media type',
-    { method: 'POST', path: `${shop}/configmaps${dryRun}`, body: 'x', type: 'text/csv' },
+    { method: 'POST', path: `${shopPath}/configmaps${dryRun}`, body: 'x', type: 'text/csv' },
     'message',
   ],
   [
     'a replacement',
-    { method: 'PUT', path: `${shop}/configmaps/feature-flags${dryRun}`, body: configMap('feature-flags') },
+    {
+      method: 'PUT',
+      path: `${shopPath}/configmaps/feature-flags${dryRun}`,
+      body: configMap('feature-flags'),
+    },
   ],
   [
     'a stale resourceVersion',
     {
       method: 'PUT',
-      path: `${shop}/configmaps/feature-flags${dryRun}`,
+      path: `${shopPath}/configmaps/feature-flags${dryRun}`,
       body: configMap('feature-flags', { metadata: { name: 'feature-flags', resourceVersion: '1' } }),
     },
   ],
@@ -151,18 +164,18 @@ export const dryRunCases: readonly Case[] = [
     'another uid',
     {
       method: 'PUT',
-      path: `${shop}/configmaps/feature-flags${dryRun}`,
+      path: `${shopPath}/configmaps/feature-flags${dryRun}`,
       body: configMap('feature-flags', { metadata: { name: 'feature-flags', uid: 'x' } }),
     },
     'message',
   ],
   [
     'another name',
-    { method: 'PUT', path: `${shop}/configmaps/feature-flags${dryRun}`, body: configMap('other') },
+    { method: 'PUT', path: `${shopPath}/configmaps/feature-flags${dryRun}`, body: configMap('other') },
   ],
   [
     'replacing a missing object',
-    { method: 'PUT', path: `${shop}/configmaps/none${dryRun}`, body: configMap('none') },
+    { method: 'PUT', path: `${shopPath}/configmaps/none${dryRun}`, body: configMap('none') },
   ],
   [
     'creating a Lease with PUT',
@@ -176,7 +189,7 @@ export const dryRunCases: readonly Case[] = [
     'a merge patch',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dryRun}`,
+      path: `${deploymentsPath}/web${dryRun}`,
       body: { spec: { replicas: 4 } },
       type: mergePatch,
     },
@@ -185,7 +198,7 @@ export const dryRunCases: readonly Case[] = [
     'a denied merge patch',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dryRun}`,
+      path: `${deploymentsPath}/web${dryRun}`,
       body: { spec: { replicas: 40 } },
       type: mergePatch,
     },
@@ -194,7 +207,7 @@ export const dryRunCases: readonly Case[] = [
     'a strategic merge patch',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dryRun}`,
+      path: `${deploymentsPath}/web${dryRun}`,
       body: containerPatch({
         image: 'i:2',
         env: [
@@ -209,7 +222,7 @@ export const dryRunCases: readonly Case[] = [
     'a deleted element',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dryRun}`,
+      path: `${deploymentsPath}/web${dryRun}`,
       body: containerPatch({ env: [{ name: 'LOG_LEVEL', $patch: 'delete' }] }),
       type: strategicPatch,
     },
@@ -218,7 +231,7 @@ export const dryRunCases: readonly Case[] = [
     'reordering list elements',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dryRun}`,
+      path: `${deploymentsPath}/web${dryRun}`,
       body: containerPatch({ '$setElementOrder/env': [{ name: 'LOG_LEVEL' }, { name: 'CATALOG_URL' }] }),
       type: strategicPatch,
     },
@@ -227,7 +240,7 @@ export const dryRunCases: readonly Case[] = [
     'a replaced strategy',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dryRun}`,
+      path: `${deploymentsPath}/web${dryRun}`,
       body: { spec: { strategy: { $retainKeys: ['type'], type: 'Recreate' } } },
       type: strategicPatch,
     },
@@ -236,7 +249,7 @@ export const dryRunCases: readonly Case[] = [
     'a JSON patch',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dryRun}`,
+      path: `${deploymentsPath}/web${dryRun}`,
       body: [{ op: 'replace', path: '/spec/replicas', value: 5 }],
       type: jsonPatch,
     },
@@ -245,53 +258,56 @@ export const dryRunCases: readonly Case[] = [
     'a JSON patch that does not apply',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dryRun}`,
+      path: `${deploymentsPath}/web${dryRun}`,
       body: [{ op: 'test', path: '/spec/replicas', value: 77 }],
       type: jsonPatch,
     },
   ],
   [
     'a malformed JSON patch',
-    { method: 'PATCH', path: `${deployments}/web${dryRun}`, body: { a: 1 }, type: jsonPatch },
+    { method: 'PATCH', path: `${deploymentsPath}/web${dryRun}`, body: { a: 1 }, type: jsonPatch },
     'message',
   ],
   [
     'a patch that changes the name',
     {
       method: 'PATCH',
-      path: `${deployments}/web${dryRun}`,
+      path: `${deploymentsPath}/web${dryRun}`,
       body: { metadata: { name: 'other' } },
       type: mergePatch,
     },
   ],
   [
     'patching a missing object',
-    { method: 'PATCH', path: `${deployments}/none${dryRun}`, body: {}, type: mergePatch },
+    { method: 'PATCH', path: `${deploymentsPath}/none${dryRun}`, body: {}, type: mergePatch },
   ],
   [
     'a patch without a patch type',
-    { method: 'PATCH', path: `${deployments}/web${dryRun}`, body: {} },
+    { method: 'PATCH', path: `${deploymentsPath}/web${dryRun}`, body: {} },
     'message',
   ],
   [
     'a strategic patch of a custom resource',
-    { method: 'PATCH', path: `${limits}/default${dryRun}`, body: {}, type: strategicPatch },
+    { method: 'PATCH', path: `${limitsPath}/default${dryRun}`, body: {}, type: strategicPatch },
     'message',
   ],
-  ['a custom resource', { method: 'POST', path: limits + dryRun, body: replicaLimit({ maxReplicas: 5 }) }],
+  [
+    'a custom resource',
+    { method: 'POST', path: limitsPath + dryRun, body: replicaLimit({ maxReplicas: 5 }) },
+  ],
   [
     'an invalid custom resource',
-    { method: 'POST', path: limits + dryRun, body: replicaLimit({ maxReplicas: 0 }) },
+    { method: 'POST', path: limitsPath + dryRun, body: replicaLimit({ maxReplicas: 0 }) },
   ],
   [
     'a custom resource that violates a CEL rule',
-    { method: 'POST', path: limits + dryRun, body: replicaLimit({ maxReplicas: 1, minReplicas: 2 }) },
+    { method: 'POST', path: limitsPath + dryRun, body: replicaLimit({ maxReplicas: 1, minReplicas: 2 }) },
   ],
   [
     'patching a custom resource',
     {
       method: 'PATCH',
-      path: `${limits}/default${dryRun}`,
+      path: `${limitsPath}/default${dryRun}`,
       body: { spec: { maxReplicas: 20 } },
       type: mergePatch,
     },
@@ -300,14 +316,14 @@ export const dryRunCases: readonly Case[] = [
     'replacing a custom resource',
     {
       method: 'PUT',
-      path: `${limits}/default${dryRun}`,
+      path: `${limitsPath}/default${dryRun}`,
       body: { ...replicaLimit({ maxReplicas: 5 }), metadata: { name: 'default' } },
     },
   ],
   ['a pod', { method: 'POST', path: `/api/v1/namespaces/default/pods${dryRun}`, body: pod() }],
   [
     'a Pod that violates Pod Security',
-    { method: 'POST', path: `${shop}/pods${dryRun}`, body: pod({ hostNetwork: true }) },
+    { method: 'POST', path: `${shopPath}/pods${dryRun}`, body: pod({ hostNetwork: true }) },
   ],
   [
     'a pod above the quota',
@@ -326,7 +342,7 @@ export const dryRunCases: readonly Case[] = [
     'a generated name',
     {
       method: 'POST',
-      path: `${shop}/configmaps${dryRun}`,
+      path: `${shopPath}/configmaps${dryRun}`,
       body: coreObject('ConfigMap', '', { metadata: { generateName: 'generated-' } }),
     },
   ],
@@ -334,41 +350,41 @@ export const dryRunCases: readonly Case[] = [
     'a namespace',
     { method: 'POST', path: `/api/v1/namespaces${dryRun}`, body: coreObject('Namespace', 'example') },
   ],
-  ['a deletion', { method: 'DELETE', path: `${shop}/configmaps/feature-flags${dryRun}` }],
+  ['a deletion', { method: 'DELETE', path: `${shopPath}/configmaps/feature-flags${dryRun}` }],
   [
     'deleting with dryRun in the body',
     {
       method: 'DELETE',
-      path: `${shop}/configmaps/feature-flags`,
+      path: `${shopPath}/configmaps/feature-flags`,
       body: { kind: 'DeleteOptions', apiVersion: 'v1', dryRun: ['All'] },
     },
   ],
-  ['deleting a missing object', { method: 'DELETE', path: `${shop}/configmaps/none${dryRun}` }],
+  ['deleting a missing object', { method: 'DELETE', path: `${shopPath}/configmaps/none${dryRun}` }],
   [
     'deleting with a failed UID precondition',
     {
       method: 'DELETE',
-      path: `${shop}/configmaps/feature-flags`,
+      path: `${shopPath}/configmaps/feature-flags`,
       body: { kind: 'DeleteOptions', apiVersion: 'v1', dryRun: ['All'], preconditions: { uid: 'x' } },
     },
     'message',
   ],
-  ['deleting a Deployment', { method: 'DELETE', path: `${deployments}/web${dryRun}` }],
-  ['deleting a Service', { method: 'DELETE', path: `${shop}/services/web${dryRun}` }],
+  ['deleting a Deployment', { method: 'DELETE', path: `${deploymentsPath}/web${dryRun}` }],
+  ['deleting a Service', { method: 'DELETE', path: `${shopPath}/services/web${dryRun}` }],
   ['deleting a Pod', { method: 'DELETE', path: `/api/v1/namespaces/default/pods/evicted${dryRun}` }],
-  ['deleting a custom resource', { method: 'DELETE', path: `${limits}/default${dryRun}` }],
+  ['deleting a custom resource', { method: 'DELETE', path: `${limitsPath}/default${dryRun}` }],
   ['deleting a namespace', { method: 'DELETE', path: `/api/v1/namespaces/shop${dryRun}` }],
   ['deleting the default namespace', { method: 'DELETE', path: `/api/v1/namespaces/default${dryRun}` }],
-  ['deleting a collection', { method: 'DELETE', path: `${shop}/configmaps${dryRun}&labelSelector=team` }],
+  ['deleting a collection', { method: 'DELETE', path: `${shopPath}/configmaps${dryRun}&labelSelector=team` }],
   [
     'deleting an empty collection',
-    { method: 'DELETE', path: `${shop}/configmaps${dryRun}&labelSelector=none` },
+    { method: 'DELETE', path: `${shopPath}/configmaps${dryRun}&labelSelector=none` },
   ],
   [
     'updating the scale subresource',
     {
       method: 'PUT',
-      path: `${deployments}/web/scale${dryRun}`,
+      path: `${deploymentsPath}/web/scale${dryRun}`,
       body: {
         apiVersion: 'autoscaling/v1',
         kind: 'Scale',
@@ -381,7 +397,7 @@ export const dryRunCases: readonly Case[] = [
     'patching the scale subresource',
     {
       method: 'PATCH',
-      path: `${deployments}/web/scale${dryRun}`,
+      path: `${deploymentsPath}/web/scale${dryRun}`,
       body: { spec: { replicas: 6 } },
       type: mergePatch,
     },
@@ -390,7 +406,7 @@ export const dryRunCases: readonly Case[] = [
     'patching the status subresource',
     {
       method: 'PATCH',
-      path: `${deployments}/web/status${dryRun}`,
+      path: `${deploymentsPath}/web/status${dryRun}`,
       body: { spec: { replicas: 9 }, status: { observedGeneration: 7 } },
       type: mergePatch,
     },
@@ -412,12 +428,15 @@ export const dryRunCases: readonly Case[] = [
     'a user without permissions',
     {
       method: 'POST',
-      path: `${shop}/configmaps${dryRun}`,
+      path: `${shopPath}/configmaps${dryRun}`,
       body: configMap('example'),
       headers: { 'impersonate-user': 'unprivileged' },
     },
   ],
-  ['an unsupported method', { method: 'PUT', path: `${shop}/configmaps${dryRun}`, body: configMap('example') }],
+  [
+    'an unsupported method',
+    { method: 'PUT', path: `${shopPath}/configmaps${dryRun}`, body: configMap('example') },
+  ],
 ]
 
 const tokenVolumeName = /^kube-api-access-[a-z0-9]{5}$/
@@ -438,13 +457,13 @@ const maskGenerated = (value: unknown, name = ''): unknown => {
       ]),
   )
 }
-export const normalizeResponse = (response: RawResponse, except: string): object => {
+export const normalizeResponse = (response: RawResponse, ignoredField: string): object => {
   const body = JSON.parse(response.text) as Record<string, unknown>
   const { code, reason } = body
   const isError = body.kind === 'Status' && body.status === 'Failure'
   return {
     status: response.status,
     warnings: response.headers.warning,
-    body: isError && except === 'message' ? { code, reason } : maskGenerated(body),
+    body: isError && ignoredField === 'message' ? { code, reason } : maskGenerated(body),
   }
 }

@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { setTimeout as pause } from 'node:timers/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type ApiRequest, type ClusterSession, consentTo } from '#main/cluster/session/index.ts'
 import { createEngine, type Engine } from '#main/engine/engine.ts'
@@ -47,7 +47,7 @@ beforeAll(async () => {
   const api = await engine.contexts.open(context)
   session = api.session
   await waitFor(() => api.discovery.get().readAt > 0)
-  fixture = await prepare()
+  fixture = await createFixture()
   catalog = await readCatalog()
 })
 afterAll(async () => {
@@ -67,9 +67,9 @@ async function send(request: Omit<ApiRequest, 'purpose'>): Promise<Record<string
 const createObject = (path: string, object: object): Promise<Record<string, unknown>> =>
   send({ method: 'POST', path, contentType: 'application/json', body: JSON.stringify(object) })
 
-const pods = `/api/v1/namespaces/${namespace}/pods`
+const podsPath = `/api/v1/namespaces/${namespace}/pods`
 
-async function prepare(): Promise<OperationFixture> {
+async function createFixture(): Promise<OperationFixture> {
   await createObject('/api/v1/namespaces', {
     apiVersion: 'v1',
     kind: 'Namespace',
@@ -80,21 +80,21 @@ async function prepare(): Promise<OperationFixture> {
       () => null,
     ),
   )
-  await createObject(pods, buildPod('running', false))
-  await createObject(pods, buildPod('proxied', true))
-  const running = await waitForRunning('running')
-  const proxied = await waitForRunning('proxied')
-  const nodeName = (running.spec as { nodeName: string }).nodeName
+  await createObject(podsPath, buildPod('running', false))
+  await createObject(podsPath, buildPod('proxied', true))
+  const runningPod = await waitForRunning('running')
+  const proxiedPod = await waitForRunning('proxied')
+  const nodeName = (runningPod.spec as { nodeName: string }).nodeName
   const node = await send({ method: 'GET', path: `/api/v1/nodes/${nodeName}` })
-  await makeService()
-  await makeNode((proxied.status as { podIP: string }).podIP)
+  await createService()
+  await createNode((proxiedPod.status as { podIP: string }).podIP)
   const uidOf = (object: Record<string, unknown>): string => (object.metadata as { uid: string }).uid
   return {
     context: {
       namespace,
       caCert: readFileSync(cluster.caFile).toString('base64'),
       pod: {
-        ...{ name: 'running', uid: uidOf(running), node: { name: nodeName, uid: uidOf(node) } },
+        ...{ name: 'running', uid: uidOf(runningPod), node: { name: nodeName, uid: uidOf(node) } },
         account: { name: 'default', uid: uidOf(account) },
       },
     },
@@ -126,14 +126,14 @@ const buildPod = (name: string, hostNetwork: boolean): object => ({
 
 function waitForRunning(name: string): Promise<Record<string, unknown>> {
   return waitFor(async () => {
-    const pod = await send({ method: 'GET', path: `${pods}/${name}` })
+    const pod = await send({ method: 'GET', path: `${podsPath}/${name}` })
     return (pod.status as { phase?: string } | undefined)?.phase === 'Running' ? pod : null
   })
 }
 
 /** Polls until `probe` returns a truthy value. Throws after 90 s. */
 async function waitFor<T>(probe: () => T | Promise<T>): Promise<NonNullable<T>> {
-  for (const deadline = Date.now() + 90_000; Date.now() < deadline; await pause(50)) {
+  for (const deadline = Date.now() + 90_000; Date.now() < deadline; await sleep(50)) {
     const result = await probe()
     if (result) return result
   }
@@ -141,7 +141,7 @@ async function waitFor<T>(probe: () => T | Promise<T>): Promise<NonNullable<T>> 
 }
 
 /** Creates a Service for the host-network Pod, which leads to the test backend. */
-async function makeService(): Promise<void> {
+async function createService(): Promise<void> {
   await createObject(`/api/v1/namespaces/${namespace}/services`, {
     ...{ apiVersion: 'v1', kind: 'Service', metadata: { name: 'backend' } },
     spec: { ports: [{ name: 'web', port: 80, targetPort: portOf(backend) }], selector: { app: 'proxied' } },
@@ -156,7 +156,7 @@ async function makeService(): Promise<void> {
 }
 
 /** Creates a Node with that Pod's IP. The API server does not proxy to the real nodes' loopback IPs. */
-async function makeNode(address: string): Promise<void> {
+async function createNode(address: string): Promise<void> {
   const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'backend' } }
   await createObject('/api/v1/nodes', node)
   await send({
@@ -191,7 +191,7 @@ const actionOrder = [
   'deletecollection',
 ]
 
-function byResource(): readonly (readonly ApiOperationSummary[])[] {
+function groupByResource(): readonly (readonly ApiOperationSummary[])[] {
   const groups = Map.groupBy(
     catalog.operations,
     ({ group, version, resource }) => `${group}/${version}/${resource}`,
@@ -216,7 +216,7 @@ async function runGroup(operations: readonly ApiOperationSummary[]): Promise<rea
   const name = first === undefined || first.resource === '' ? '' : generateName(first, fixture.nextId())
   await ensureTarget(operations, name)
   for (const operation of operations) {
-    const outcome = await runOne(operation, name).catch(
+    const outcome = await runOperation(operation, name).catch(
       (error: unknown): Outcome => ({
         ...{ isDone: false, route: 'read' },
         reason: `setup failed: ${isAppError(error) ? `${error.body.resource}: ${error.body.message}` : String(error)}`,
@@ -237,7 +237,7 @@ async function ensureTarget(operations: readonly ApiOperationSummary[], name: st
   await createObject(expandPath(list.path, [['namespace', namespace]]), buildObject(list, fixture, name))
 }
 
-async function runOne(operation: ApiOperationSummary, name: string): Promise<Outcome> {
+async function runOperation(operation: ApiOperationSummary, name: string): Promise<Outcome> {
   for (let attempt = 1; ; attempt++) {
     const input = await prepareOperation(operation, fixture, name)
     const call: ApiCall = {
@@ -267,10 +267,10 @@ const expectedFailures: readonly { readonly id: RegExp; readonly reason: RegExp 
 it('every operation succeeds, except for the expected failures', async () => {
   // The core group has all the special cases: proxies, streams, tokens and evictions.
   const isCore = ([first]: readonly ApiOperationSummary[]): boolean => first?.group === ''
-  const all = byResource()
-  const others = all.filter(group => !isCore(group))
-  const selected = new Set([...all.filter(isCore), ...sampled(others, 6)])
-  const groups = all.filter(group => selected.has(group))
+  const allGroups = groupByResource()
+  const nonCoreGroups = allGroups.filter(group => !isCore(group))
+  const selected = new Set([...allGroups.filter(isCore), ...sampled(nonCoreGroups, 6)])
+  const groups = allGroups.filter(group => selected.has(group))
   const total = groups.flat().length
   const failures: Failure[] = []
   const runWorker = async (): Promise<void> => {
@@ -333,8 +333,10 @@ async function isRejected(call: ApiCall): Promise<boolean> {
     path: expandPath(template, call.values),
     ...(call.body === '' ? {} : { body: call.body, contentType: call.contentType }),
   }
-  return session.request({ ...request, consent: consentTo(request, 'test write'), purpose: 'test write' }).then(
-    () => false,
-    (error: unknown) => isAppError(error) && error.body.reason === 'ProtectedContext',
-  )
+  return session
+    .request({ ...request, consent: consentTo(request, 'test write'), purpose: 'test write' })
+    .then(
+      () => false,
+      (error: unknown) => isAppError(error) && error.body.reason === 'ProtectedContext',
+    )
 }

@@ -15,7 +15,7 @@ export interface FailureCase {
 const admission = 'admissionregistration.k8s.io/v1'
 const image = 'registry.example.com/app:1'
 /** The mock nodes leave Pods with this label alone, so a test can report what a real kubelet would. */
-const unmanaged = { 'test-cluster.gatehouse.test/shown-only': 'true' }
+const unmanagedLabels = { 'test-cluster.gatehouse.test/shown-only': 'true' }
 const longAgo = '2026-01-01T00:00:00Z'
 
 const object = (
@@ -56,7 +56,7 @@ const pod = (name: string, container = {}) =>
     'Pod',
     name,
     { spec: { nodeName: 'node-1', containers: [{ name: 'app', image, ...container }] } },
-    { labels: unmanaged },
+    { labels: unmanagedLabels },
   )
 const patchStatus = (target: string, status: object) => [
   'patch',
@@ -188,9 +188,13 @@ const podFailures: readonly FailureCase[] = [
   failureCase('resources', 'scheduling', 'No node has enough cpu', 'Deployment/huge', [
     workload('huge', { resources: { requests: { cpu: '9000' } } }),
   ]),
-  failureCase('node selector', 'scheduling', /^No node matches the node selector/, 'Deployment/unschedulable', [
-    workload('unschedulable', {}, { nodeSelector: { disk: 'tape' } }),
-  ]),
+  failureCase(
+    'node selector',
+    'scheduling',
+    /^No node matches the node selector/,
+    'Deployment/unschedulable',
+    [workload('unschedulable', {}, { nodeSelector: { disk: 'tape' } })],
+  ),
   failureCase(
     'missing PVC',
     'missing',
@@ -218,7 +222,7 @@ const podFailures: readonly FailureCase[] = [
         name,
         { envFrom: [{ secretRef: { name: 'db-password' } }] },
         {},
-        { replicas: 20, labels: unmanaged },
+        { replicas: 20, labels: unmanagedLabels },
       ),
     ),
   ),
@@ -227,7 +231,7 @@ const podFailures: readonly FailureCase[] = [
       'no-config',
       { volumeMounts: [{ name: 'a', mountPath: '/etc/app' }] },
       { volumes: [{ name: 'a', configMap: { name: 'settings' } }] },
-      { labels: unmanaged },
+      { labels: unmanagedLabels },
     ),
   ]),
   failureCase(

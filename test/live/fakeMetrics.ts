@@ -141,7 +141,10 @@ async function createService(cluster: Cluster, address: string, port: number): P
       apiVersion: 'v1',
       kind: 'Pod',
       metadata: pod,
-      spec: { schedulerName: 'no-such-scheduler', containers: [{ name: 'prometheus', image: 'prometheus:3' }] },
+      spec: {
+        schedulerName: 'no-such-scheduler',
+        containers: [{ name: 'prometheus', image: 'prometheus:3' }],
+      },
     },
     {
       apiVersion: 'v1',

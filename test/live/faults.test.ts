@@ -22,8 +22,8 @@ let gatehouse: RunningApp
 let context: string
 let heapFile: string
 /** Object counts while a view is open. All must be nonzero, or the leak check is ineffective. */
-let inUse: ReadonlyMap<string, number>
-let before: { readonly files: number; readonly alive: ReadonlyMap<string, number> }
+let countsWhileOpen: ReadonlyMap<string, number>
+let baseline: { readonly fileCount: number; readonly objectCounts: ReadonlyMap<string, number> }
 const path = '/api/v1/configmaps'
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const configMapRequests = { path: '^/api/v1/configmaps' }
@@ -43,11 +43,11 @@ beforeAll(async () => {
   // Warm up first, so that one-time allocations are not counted as leaks.
   context = (await gatehouse.openContext()).id
   view = await openView()
-  inUse = await countLiveObjects(gatehouse.app.pid, heapFile)
-  await release()
-  before = {
-    files: countOpenFiles(gatehouse.app.pid),
-    alive: await countLiveObjects(gatehouse.app.pid, heapFile),
+  countsWhileOpen = await countLiveObjects(gatehouse.app.pid, heapFile)
+  await closeViewAndContext()
+  baseline = {
+    fileCount: countOpenFiles(gatehouse.app.pid),
+    objectCounts: await countLiveObjects(gatehouse.app.pid, heapFile),
   }
   await gatehouse.openContext()
   view = await openView()
@@ -58,7 +58,7 @@ afterAll(async () => {
   await cluster?.stop()
 })
 beforeEach(async () => {
-  await clear()
+  await clearFaults()
   await view.stream.until(isLive)
   view.history.length = 0
 })
@@ -76,7 +76,7 @@ async function openView(): Promise<RecordedView> {
 }
 
 /** Closes the view and the context, and waits until their connections are gone. */
-async function release(): Promise<void> {
+async function closeViewAndContext(): Promise<void> {
   view.close()
   await gatehouse.client.call('contexts.close', { context })
   await eventually(async () => (await proxy.stats()).connections.open === 0)
@@ -91,7 +91,7 @@ async function inject(fault: Fault): Promise<number> {
   return id
 }
 
-async function clear(): Promise<void> {
+async function clearFaults(): Promise<void> {
   for (const id of activeFaults) await proxy.clearFaults(id)
   activeFaults.clear()
 }
@@ -237,7 +237,7 @@ describe('persistent errors', () => {
     )
     sessions.close()
     expectRowsKept()
-    await clear()
+    await clearFaults()
     const name = await createConfigMap()
     await gatehouse.client.call('contexts.retry', { context })
     reportFigure('recovery.login', await waitForRecovery(name), 'ms', '<= 5000')
@@ -248,7 +248,7 @@ describe('persistent errors', () => {
     const { error } = await waitForPhase('denied')
     expect(error.resource).toBe('list configmaps in all namespaces')
     expect(error.status).toBe(403)
-    await clear()
+    await clearFaults()
     const name = await createConfigMap()
     await gatehouse.client.call('contexts.retry', { context })
     await waitForRecovery(name)
@@ -259,7 +259,7 @@ describe('persistent errors', () => {
     const { error } = await waitForPhase('kindGone')
     expect(error.resource).toMatch(/configmaps in all namespaces/)
     await view.stream.until(({ total }) => total === 0)
-    await clear()
+    await clearFaults()
     const name = await createConfigMap()
     await gatehouse.client.call('contexts.retry', { context })
     await waitForRecovery(name)
@@ -269,10 +269,10 @@ describe('persistent errors', () => {
 describe('while one watch is stalled', () => {
   let secretsView: WatchedView
   let recoveryTime: Promise<number>
-  const limit = 120_000
+  const timeoutMs = 120_000
 
   beforeAll(async () => {
-    await clear()
+    await clearFaults()
     const secrets = { group: '', version: 'v1', resource: 'secrets' }
     secretsView = watchView(onFrame =>
       gatehouse.client.open('tables.view', tableViewParams(context, secrets), onFrame),
@@ -287,7 +287,7 @@ describe('while one watch is stalled', () => {
     await cluster.kubectl(['create', 'secret', 'generic', 'missed', '-n', 'faults'])
     const start = performance.now()
     recoveryTime = secretsView.stream
-      .until(() => secretsView.receiver.window().some(({ name }) => name === 'missed'), limit)
+      .until(() => secretsView.receiver.window().some(({ name }) => name === 'missed'), timeoutMs)
       .then(() => Math.round(performance.now() - start))
     // Avoid an unhandled rejection before a later test awaits it.
     recoveryTime.catch(() => undefined)
@@ -306,15 +306,15 @@ describe('while one watch is stalled', () => {
     await expect.poll(() => waitForPhase('stale')).toMatchObject({ reason: { kind: 'throttled' } })
     const { retryAt } = await waitForPhase('stale')
     expect(retryAt).toBeGreaterThan(start + 1500)
-    const [requestsBefore, since] = [(await proxy.stats()).requests[path] ?? 0, performance.now()]
+    const [requestsBefore, countedFrom] = [(await proxy.stats()).requests[path] ?? 0, performance.now()]
     await new Promise(resolve => setTimeout(resolve, 4000))
     const requests = ((await proxy.stats()).requests[path] ?? 0) - requestsBefore
     // One request every two seconds, plus one for the renewal of idle watches.
-    const maxRequests = Math.floor((performance.now() - since) / 2000) + 1
+    const maxRequests = Math.floor((performance.now() - countedFrom) / 2000) + 1
     reportFigure('throttled.requests', requests, 'in 4 s', `<= ${maxRequests}`)
     expect(requests).toBeLessThanOrEqual(maxRequests)
     expectRowsKept()
-    await clear()
+    await clearFaults()
     reportFigure('recovery.throttled', await waitForRecovery(await createConfigMap()), 'ms', '<= 5000')
   })
 
@@ -331,19 +331,19 @@ describe('while one watch is stalled', () => {
     const requests = ((await proxy.stats()).requests[path] ?? 0) - requestsBefore
     expect(requests).toBeLessThanOrEqual(6)
     expectRowsKept()
-    await clear()
+    await clearFaults()
     reportFigure(`recovery.${status}`, await waitForRecovery(await createConfigMap()), 'ms', '<= 5000')
   })
 
   it(
     'detects the stalled watch and delivers the missed events',
     async () => {
-      reportFigure('recovery.silent', await recoveryTime, 'ms', `<= ${limit}`)
+      reportFigure('recovery.silent', await recoveryTime, 'ms', `<= ${timeoutMs}`)
       expect(await waitUntilEqual(cluster, 'secrets', secretsView)).toEqual([])
       secretsView.close()
       await proxy.clearFaults()
     },
-    limit,
+    timeoutMs,
   )
 })
 
@@ -352,24 +352,24 @@ describe('lost connections', () => {
 
   it('a full disconnect shows as stale and recovers', async () => {
     await inject({ action: 'reset' })
-    const cut = performance.now()
+    const cutAt = performance.now()
     await proxy.cut()
     const { reason } = await waitForPhase('stale')
-    const stale = Math.round(performance.now() - cut)
-    reportBudget('stale.cut', stale, 'ms', 2000)
+    const elapsedMs = Math.round(performance.now() - cutAt)
+    reportBudget('stale.cut', elapsedMs, 'ms', 2000)
     expect(reason.kind).toBe('unreachable')
     const name = await createConfigMap()
-    await clear()
+    await clearFaults()
     reportFigure('recovery.cut', await waitForRecovery(name), 'ms', '<= 5000')
     expectRowsKept()
   })
 
   it('a silent stall shows as stale and recovers', async () => {
-    const stalled = performance.now()
+    const stalledAt = performance.now()
     await proxy.stall()
     await waitForPhase('stale')
-    const stale = Math.round(performance.now() - stalled)
-    reportBudget('stale.stall', stale, 'ms', 12_000)
+    const elapsedMs = Math.round(performance.now() - stalledAt)
+    reportBudget('stale.stall', elapsedMs, 'ms', 12_000)
     const name = await createConfigMap()
     await proxy.resume()
     reportFigure('recovery.stall', await waitForRecovery(name), 'ms', '<= 5000')
@@ -388,16 +388,16 @@ describe('lost connections', () => {
 })
 
 it('leaks no sockets, files, timers or listeners', async () => {
-  await release()
+  await closeViewAndContext()
   const stats = await proxy.stats()
   reportFigure('left.watches', stats.openWatches, 'watches', '0')
   reportFigure('left.connections', stats.connections.open, 'connections', '0')
   expect([stats.openWatches, stats.connections.open]).toEqual([0, 0])
-  await eventually(() => countOpenFiles(gatehouse.app.pid) <= before.files)
-  reportFigure('left.files', countOpenFiles(gatehouse.app.pid) - before.files, 'files', '<= 0')
+  await eventually(() => countOpenFiles(gatehouse.app.pid) <= baseline.fileCount)
+  reportFigure('left.files', countOpenFiles(gatehouse.app.pid) - baseline.fileCount, 'files', '<= 0')
   const findLeaks = async () =>
     [...(await countLiveObjects(gatehouse.app.pid, heapFile))].flatMap(([name, count]) => {
-      const excess = count - (before.alive.get(name) ?? 0)
+      const excess = count - (baseline.objectCounts.get(name) ?? 0)
       return excess > 0 ? [`${excess} ${name}`] : []
     })
   // A closed context can take a moment to be collected, so retry.
@@ -406,5 +406,5 @@ it('leaks no sockets, files, timers or listeners', async () => {
   while (leaks.length > 0 && Date.now() < deadline) leaks = await findLeaks()
   reportFigure('left.objects', leaks.length, 'classes with more objects than before', '0')
   expect(leaks).toEqual([])
-  expect([...inUse].filter(([, count]) => count === 0)).toEqual([])
+  expect([...countsWhileOpen].filter(([, count]) => count === 0)).toEqual([])
 })

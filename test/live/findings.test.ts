@@ -36,22 +36,22 @@ it('reports no findings for a new cluster', async () => {
 
 /** Invalid declarations and similar valid ones. The boolean is whether the server accepts each. */
 const declarations: readonly (readonly [string, string, boolean])[] = [
-  ['a path without a slash', hook({ path: 'check' }), false],
-  ['a path with an empty segment', hook({ path: '/a//b' }), false],
-  ['a path segment that is not a DNS name', hook({ path: '/A' }), false],
-  ['a path with a trailing slash', hook({ path: '/a/b/' }), true],
-  ['a name with two segments', hook({ name: 'a.b' }), false],
-  ['a name with three segments', hook({ name: 'a.b.c' }), true],
-  ['* combined with another operation', hook({ operations: '["*", CREATE]' }), false],
-  ['a timeout of 31 seconds', hook({ timeout: 31 }), false],
-  ['a timeout of 30 seconds', hook({ timeout: 30 }), true],
-  ['a URL without TLS', hook({ url: 'http://a.example.com/x' }), false],
-  ['a URL with a query', hook({ url: 'https://a.example.com/x?y' }), false],
-  ['a URL with a user', hook({ url: 'https://u@a.example.com/x' }), false],
-  ['a URL with a path', hook({ url: 'https://a.example.com/x' }), true],
+  ['a path without a slash', webhook({ path: 'check' }), false],
+  ['a path with an empty segment', webhook({ path: '/a//b' }), false],
+  ['a path segment that is not a DNS name', webhook({ path: '/A' }), false],
+  ['a path with a trailing slash', webhook({ path: '/a/b/' }), true],
+  ['a name with two segments', webhook({ name: 'a.b' }), false],
+  ['a name with three segments', webhook({ name: 'a.b.c' }), true],
+  ['* combined with another operation', webhook({ operations: '["*", CREATE]' }), false],
+  ['a timeout of 31 seconds', webhook({ timeout: 31 }), false],
+  ['a timeout of 30 seconds', webhook({ timeout: 30 }), true],
+  ['a URL without TLS', webhook({ url: 'http://a.example.com/x' }), false],
+  ['a URL with a query', webhook({ url: 'https://a.example.com/x?y' }), false],
+  ['a URL with a user', webhook({ url: 'https://u@a.example.com/x' }), false],
+  ['a URL with a path', webhook({ url: 'https://a.example.com/x' }), true],
   [
     'duplicate condition names',
-    hook({ conditions: '[{name: c, expression: "true"}, {name: c, expression: "true"}]' }),
+    webhook({ conditions: '[{name: c, expression: "true"}, {name: c, expression: "true"}]' }),
     false,
   ],
   ['a multiline message', policy('{expression: "1 == 2", message: "a\\nb"}'), false],
@@ -72,7 +72,7 @@ interface WebhookOptions {
   readonly conditions?: string
 }
 
-function hook(options: WebhookOptions): string {
+function webhook(options: WebhookOptions): string {
   const {
     name = 'a.b.c',
     path = '/x',
@@ -81,8 +81,9 @@ function hook(options: WebhookOptions): string {
     timeout = 5,
     conditions = '[]',
   } = options
-  const client = url === undefined ? `{service: {namespace: a, name: b, path: "${path}"}}` : `{url: "${url}"}`
-  return `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: example}, webhooks: [{name: ${name}, clientConfig: ${client}, sideEffects: None, admissionReviewVersions: [v1], timeoutSeconds: ${timeout}, matchConditions: ${conditions}, rules: [{operations: ${operations}, apiGroups: [""], apiVersions: [v1], resources: [configmaps]}]}]}`
+  const clientConfig =
+    url === undefined ? `{service: {namespace: a, name: b, path: "${path}"}}` : `{url: "${url}"}`
+  return `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: example}, webhooks: [{name: ${name}, clientConfig: ${clientConfig}, sideEffects: None, admissionReviewVersions: [v1], timeoutSeconds: ${timeout}, matchConditions: ${conditions}, rules: [{operations: ${operations}, apiGroups: [""], apiVersions: [v1], resources: [configmaps]}]}]}`
 }
 
 function policy(validation: string): string {
@@ -100,12 +101,12 @@ it('flags exactly the declarations that the server rejects', async () => {
   })
   const file = join(cluster.dir, 'example.yaml')
   await writeFile(file, cases.map(({ yaml }) => yaml).join('\n---\n'))
-  const reported = await getFindings('--snapshot', file)
+  const findings = await getFindings('--snapshot', file)
   const rejectionIds = ['declaration-refused', 'address-refused', 'service-path-odd']
   for (const { title, yaml, isValid, name } of cases) {
     const { code } = await cluster.kubectl(['create', '--dry-run=server', '-f', '-'], { input: yaml })
     expect([title, code === 0]).toEqual([title, isValid])
-    const matching = reported.filter(
+    const matching = findings.filter(
       ({ id, objects }) => rejectionIds.includes(id) && objects[0]?.ref.name === name,
     )
     expect([title, matching.length > 0]).toEqual([title, !isValid])
@@ -135,10 +136,10 @@ it.each([
           .stderr,
     )
     .toEqual(isAtomic ? expect.stringContaining('may not mutate atomic') : '')
-  const reported = (await getFindings()).filter(
+  const findings = (await getFindings()).filter(
     ({ id, objects }) => id === 'mutation-atomic' && objects[0]?.ref.name === name,
   )
-  expect(reported.length).toBe(isAtomic ? 1 : 0)
+  expect(findings.length).toBe(isAtomic ? 1 : 0)
   await cluster.kubectl(['delete', 'mutatingadmissionpolicybinding,mutatingadmissionpolicy', name])
 })
 
@@ -175,15 +176,15 @@ it('reports failing webhook calls, failing expressions and mutations of atomic l
   await expect
     .poll(
       async () => {
-        const pod = ['run', `p${Date.now()}`, '--image=a', '--dry-run=server']
-        return (await cluster.kubectl(pod)).stderr
+        const runPodArgs = ['run', `p${Date.now()}`, '--image=a', '--dry-run=server']
+        return (await cluster.kubectl(runPodArgs)).stderr
       },
       { timeout: 20_000 },
     )
     .toContain('may not mutate atomic')
-  const reported = await getFindings()
+  const findings = await getFindings()
   const evidenceFor = (id: string): string =>
-    reported
+    findings
       .filter(finding => finding.id === id)
       .flatMap(({ objects, evidence }) => [objects[0]?.ref.name, ...evidence])
       .join('\n')

@@ -61,19 +61,21 @@ export function sendEcho(port: number, bytes: Buffer, { stayOpen = false } = {})
   const response = Promise.withResolvers<Buffer>()
   const closed = Promise.withResolvers<void>()
   const chunks: Buffer[] = []
-  let received = 0
+  let receivedBytes = 0
   const socket = connect(port, '127.0.0.1', () => socket.write(bytes))
-  socket.setTimeout(idleTimeoutMs, () => socket.destroy(new Error(`no data received for ${idleTimeoutMs} ms`)))
+  socket.setTimeout(idleTimeoutMs, () =>
+    socket.destroy(new Error(`no data received for ${idleTimeoutMs} ms`)),
+  )
   socket.on('data', chunk => {
     chunks.push(chunk)
-    received += chunk.byteLength
-    if (received < bytes.byteLength) return
+    receivedBytes += chunk.byteLength
+    if (receivedBytes < bytes.byteLength) return
     response.resolve(Buffer.concat(chunks))
     if (!stayOpen) socket.destroy()
   })
   socket.on('error', response.reject)
   socket.on('close', () => {
-    response.reject(new Error(`the connection ended after ${received} of ${bytes.byteLength} bytes`))
+    response.reject(new Error(`the connection ended after ${receivedBytes} of ${bytes.byteLength} bytes`))
     closed.resolve()
   })
   return { response: response.promise, closed: closed.promise }

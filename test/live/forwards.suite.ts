@@ -23,10 +23,10 @@ let cluster: Cluster
 let proxy: FaultProxy
 let app: RunningApp
 let home: string
-let list: OpenStream<'forwards.list'>
-let direct: string
-let proxied: string
-let echo: Server
+let forwardsStream: OpenStream<'forwards.list'>
+let directContext: string
+let proxiedContext: string
+let echoServer: Server
 
 beforeAll(async () => {
   cluster = sharedCluster()
@@ -34,13 +34,13 @@ beforeAll(async () => {
   await cluster.apply(objects)
   await cluster.kubectl(['rollout', 'status', 'deployment/web', '--timeout=90s'])
   home = mkdtempSync(join(tmpdir(), 'gatehouse-forwards-'))
-  await start()
-  echo = await startEchoServer()
+  await launchApp()
+  echoServer = await startEchoServer()
 })
 afterAll(async () => {
   await app?.stop()
   await proxy?.stop()
-  echo?.close()
+  echoServer?.close()
   if (home !== undefined) rmSync(home, { recursive: true, force: true })
 })
 
@@ -82,19 +82,21 @@ spec:
   jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: x}]}}}}
 `
 
-async function start(): Promise<void> {
+async function launchApp(): Promise<void> {
   const kubeconfig = `${cluster.kubeconfig}:${proxy.kubeconfig}`
   app = await startGatehouse({ kubeconfig, dataFolder: home })
-  list = app.client.open('forwards.list', {})
+  forwardsStream = app.client.open('forwards.list', {})
   const idOf = (file: string): string => app.contexts.find(({ source }) => source === file)?.id ?? ''
-  direct = idOf(cluster.kubeconfig)
-  proxied = idOf(proxy.kubeconfig)
+  directContext = idOf(cluster.kubeconfig)
+  proxiedContext = idOf(proxy.kubeconfig)
 }
 
 async function openContext(context: string): Promise<void> {
   await app.client.call('contexts.open', { context })
   const sessions = app.client.open('contexts.sessions', {})
-  await sessions.until(all => all.some(session => session.context === context && session.phase === 'ready'))
+  await sessions.until(states =>
+    states.some(session => session.context === context && session.phase === 'ready'),
+  )
   sessions.close()
 }
 
@@ -113,26 +115,27 @@ async function startForward(context: string, target: ObjectRef, port: string, lo
 
 const removeForward = (id: string) => app.client.call('forwards.remove', { id })
 const waitForForward = (id: string, predicate: (forward: Forward) => boolean): Promise<ForwardList> =>
-  list.until(({ forwards }) => forwards.some(item => item.id === id && predicate(item)), 60_000)
-const findForward = (id: string): Forward | undefined => list.value?.forwards.find(item => item.id === id)
-const localPortOf = (started: Forward): number => started.ports[0]?.local ?? 0
+  forwardsStream.until(({ forwards }) => forwards.some(item => item.id === id && predicate(item)), 60_000)
+const findForward = (id: string): Forward | undefined =>
+  forwardsStream.value?.forwards.find(item => item.id === id)
+const localPortOf = (forward: Forward): number => forward.ports[0]?.local ?? 0
 
 describe('forward targets', () => {
-  beforeAll(() => openContext(direct))
+  beforeAll(() => openContext(directContext))
 
   it('resolves a Service to a ready Pod and its named port', async () => {
-    const choices = await app.client.call('forwards.choices', { context: direct, ref: service })
+    const choices = await app.client.call('forwards.choices', { context: directContext, ref: service })
     expect(choices).toMatchObject({
       ports: [{ asked: '80', remote: 8080, name: 'page', scheme: 'http' }],
       pods: [{ isReady: true }, { isReady: true }],
     })
-    const started = await startForward(direct, service, '80')
-    expect(await getJson(localPortOf(started))).toMatchObject({
+    const forward = await startForward(directContext, service, '80')
+    expect(await getJson(localPortOf(forward))).toMatchObject({
       port: 8080,
       pod: expect.stringMatching(/^default\/web-/),
     })
-    await waitForForward(started.id, ({ phase, pod }) => phase === 'open' && pod !== '')
-    await removeForward(started.id)
+    await waitForForward(forward.id, ({ phase, pod }) => phase === 'open' && pod !== '')
+    await removeForward(forward.id)
   })
 
   it('resolves a Service without a selector through its EndpointSlices', async () => {
@@ -152,9 +155,9 @@ addressType: IPv4
 ports: [{name: page, port: 8080, protocol: TCP}]
 endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, namespace: default}}]
 `)
-    const started = await startForward(direct, ref('', 'services', 'no-selector'), '80')
-    expect(await getJson(localPortOf(started))).toMatchObject({ port: 8080, pod: `default/${stdout}` })
-    await removeForward(started.id)
+    const forward = await startForward(directContext, ref('', 'services', 'no-selector'), '80')
+    expect(await getJson(localPortOf(forward))).toMatchObject({ port: 8080, pod: `default/${stdout}` })
+    await removeForward(forward.id)
   })
 
   it.each([
@@ -163,41 +166,41 @@ endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, name
     ['an object without a selector', ref('', 'serviceaccounts', 'default'), /has no Pod selector/],
     ['a port that a Service does not have', service, /has no port 81\. Available ports: 80 \(page\)/],
   ])('rejects %s with an explanation', async (_title, target, message) => {
-    await expect(startForward(direct, target, '81')).rejects.toMatchObject({
+    await expect(startForward(directContext, target, '81')).rejects.toMatchObject({
       body: { kind: 'invalid', message: expect.stringMatching(message) },
     })
   })
 
   it('closes the connection and reports an error if nothing listens on the remote port', async () => {
-    const free = await startEchoServer()
-    const unused = portOf(free)
-    await new Promise(resolve => free.close(resolve))
-    const started = await startForward(direct, web, String(unused))
-    await expect(getJson(localPortOf(started))).rejects.toThrow()
-    const { forwards } = await waitForForward(started.id, ({ lastFailure }) => lastFailure !== undefined)
-    expect(forwards.find(({ id }) => id === started.id)).toMatchObject({
+    const tempServer = await startEchoServer()
+    const unusedPort = portOf(tempServer)
+    await new Promise(resolve => tempServer.close(resolve))
+    const forward = await startForward(directContext, web, String(unusedPort))
+    await expect(getJson(localPortOf(forward))).rejects.toThrow()
+    const { forwards } = await waitForForward(forward.id, ({ lastFailure }) => lastFailure !== undefined)
+    expect(forwards.find(({ id }) => id === forward.id)).toMatchObject({
       connections: { open: 0, total: 1, failed: 1 },
       lastFailure: {
-        error: { message: expect.stringContaining(`no process is listening on port ${unused}`) },
+        error: { message: expect.stringContaining(`no process is listening on port ${unusedPort}`) },
       },
     })
-    await removeForward(started.id)
+    await removeForward(forward.id)
   })
 
   it('reports what is using a busy local port', async () => {
-    const started = await startForward(direct, web, 'http')
-    await expect(startForward(direct, service, '80', localPortOf(started))).rejects.toMatchObject({
+    const forward = await startForward(directContext, web, 'http')
+    await expect(startForward(directContext, service, '80', localPortOf(forward))).rejects.toMatchObject({
       body: {
         kind: 'conflict',
         message: expect.stringContaining('by the port forward to Deployment default/web in'),
       },
     })
     const holder = process.platform === 'linux' ? `(process ${process.pid})` : 'by another program'
-    await expect(startForward(direct, service, '80', portOf(echo))).rejects.toMatchObject({
+    await expect(startForward(directContext, service, '80', portOf(echoServer))).rejects.toMatchObject({
       body: { kind: 'conflict', message: expect.stringContaining(holder) },
     })
-    expect(list.value?.forwards).toHaveLength(1)
-    await removeForward(started.id)
+    expect(forwardsStream.value?.forwards).toHaveLength(1)
+    await removeForward(forward.id)
   })
 })
 
@@ -207,67 +210,70 @@ describe('when a Pod terminates', () => {
     const megabytes = Number(process.env.GATEHOUSE_FORWARD_MEGABYTES ?? (isSoak ? 100 : 6))
     // Each client echoes half of its data before the Pod is deleted, and all of it afterward.
     const size = 2 * Math.ceil((megabytes * 1e6) / (6 * connections))
-    const started = await startForward(direct, web, String(portOf(echo)))
-    const { forwards } = await waitForForward(started.id, ({ pod }) => pod !== '')
-    const first = forwards.find(({ id }) => id === started.id)?.pod ?? ''
-    const killed = Promise.withResolvers<void>()
-    const halfway = Array.from({ length: connections }, () => Promise.withResolvers<void>())
-    const clients = halfway.map(async (half, index) => {
+    const forward = await startForward(directContext, web, String(portOf(echoServer)))
+    const { forwards } = await waitForForward(forward.id, ({ pod }) => pod !== '')
+    const firstPod = forwards.find(({ id }) => id === forward.id)?.pod ?? ''
+    const podDeleted = Promise.withResolvers<void>()
+    const halfwaySignals = Array.from({ length: connections }, () => Promise.withResolvers<void>())
+    const clients = halfwaySignals.map(async (halfwaySignal, index) => {
       const bytes = randomBytes(size, index)
-      const interrupted = sendEcho(localPortOf(started), bytes.subarray(0, size / 2), { stayOpen: true })
+      const interrupted = sendEcho(localPortOf(forward), bytes.subarray(0, size / 2), { stayOpen: true })
       await interrupted.response
-      half.resolve()
-      await killed.promise
+      halfwaySignal.resolve()
+      await podDeleted.promise
       await interrupted.closed
-      const complete = sendEcho(localPortOf(started), bytes)
+      const complete = sendEcho(localPortOf(forward), bytes)
       const digest = (chunks: Buffer): string => createHash('sha256').update(chunks).digest('hex')
       return digest(await complete.response) === digest(bytes)
     })
-    await Promise.all(halfway.map(({ promise }) => promise))
-    await cluster.kubectl(['delete', 'pod', first, '--grace-period=0', '--force', '--wait=false'])
-    await waitForForward(started.id, ({ podChanges, pod }) => podChanges === 1 && pod !== '' && pod !== first)
-    killed.resolve()
+    await Promise.all(halfwaySignals.map(({ promise }) => promise))
+    await cluster.kubectl(['delete', 'pod', firstPod, '--grace-period=0', '--force', '--wait=false'])
+    await waitForForward(
+      forward.id,
+      ({ podChanges, pod }) => podChanges === 1 && pod !== '' && pod !== firstPod,
+    )
+    podDeleted.resolve()
     const intactCount = (await Promise.all(clients)).filter(isEqual => isEqual).length
     await waitForForward(
-      started.id,
+      forward.id,
       item => item.connections.open === 0 && item.connections.total >= 2 * connections,
     )
-    const { bytes, connections: connectionStats } = findForward(started.id) ?? started
+    const { bytes, connections: connectionStats } = findForward(forward.id) ?? forward
     reportFigure('forwards.connections', `${intactCount}/${connections}`, 'connections', 'all')
     reportFigure('forwards.bytes', Math.round((bytes.sent + bytes.received) / 1e6), 'MB', `>=${megabytes}`)
     expect(intactCount).toBe(connections)
     expect(bytes.sent + bytes.received).toBeGreaterThanOrEqual(megabytes * 1e6)
     expect(connectionStats).toEqual({ open: 0, total: 2 * connections, failed: connections })
-    await removeForward(started.id)
+    await removeForward(forward.id)
   })
 
   it('queues a connection and reports the waiting phase while no Pod is ready', async () => {
-    const started = await startForward(direct, web, 'http')
-    await waitForForward(started.id, ({ phase }) => phase === 'open')
+    const forward = await startForward(directContext, web, 'http')
+    await waitForForward(forward.id, ({ phase }) => phase === 'open')
     await cluster.kubectl(['scale', 'deployment/web', '--replicas=0'])
-    const { forwards } = await waitForForward(started.id, ({ phase }) => phase === 'waiting')
-    const waiting = forwards.find(({ id }) => id === started.id) as Forward
+    const { forwards } = await waitForForward(forward.id, ({ phase }) => phase === 'waiting')
+    const waiting = forwards.find(({ id }) => id === forward.id) as Forward
     expect(waiting).toMatchObject({
       pod: '',
       reason: { message: expect.stringMatching(/is (not )?ready|has no Pods/) },
     })
-    const response = getJson(localPortOf(started))
-    await waitForForward(started.id, ({ connections }) => connections.open === 1)
+    const response = getJson(localPortOf(forward))
+    await waitForForward(forward.id, ({ connections }) => connections.open === 1)
     await cluster.kubectl(['scale', 'deployment/web', '--replicas=2'])
     expect(await response).toMatchObject({ port: 8080 })
     // The Pods are deleted one by one, so the forward may have moved once before it began to wait.
     await waitForForward(
-      started.id,
+      forward.id,
       ({ phase, podChanges }) => phase === 'open' && podChanges === waiting.podChanges + 1,
     )
-    await removeForward(started.id)
+    await removeForward(forward.id)
   })
 })
 
 it('randomly dropped connections neither hang nor leak', async () => {
-  await openContext(proxied)
-  const started = await startForward(proxied, web, String(portOf(echo)))
-  await waitForForward(started.id, ({ pod }) => pod !== '')
+  await openContext(proxiedContext)
+  const forward = await startForward(proxiedContext, web, String(portOf(echoServer)))
+  await waitForForward(forward.id, ({ pod }) => pod !== '')
   const outcomes = { intact: 0, dropped: 0, corrupted: 0 }
   const controller = new AbortController()
   const rounds = Number(process.env.GATEHOUSE_FORWARD_CUTS ?? (isSoak ? 8 : 4))
@@ -282,7 +288,7 @@ it('randomly dropped connections neither hang nor leak', async () => {
   const client = async (seed: number): Promise<void> => {
     while (!controller.signal.aborted) {
       const bytes = randomBytes(300_000, seed)
-      const received = await sendEcho(localPortOf(started), bytes).response.catch(() => null)
+      const received = await sendEcho(localPortOf(forward), bytes).response.catch(() => null)
       outcomes[received === null ? 'dropped' : received.equals(bytes) ? 'intact' : 'corrupted'] += 1
       if (received === null) await new Promise(resolve => setTimeout(resolve, 20))
     }
@@ -292,42 +298,42 @@ it('randomly dropped connections neither hang nor leak', async () => {
   expect(outcomes.dropped).toBeGreaterThan(0)
   const bytes = randomBytes(300_000, 9)
   const echoSucceeds = async (): Promise<boolean> =>
-    (await sendEcho(localPortOf(started), bytes).response.catch(() => null))?.equals(bytes) === true
+    (await sendEcho(localPortOf(forward), bytes).response.catch(() => null))?.equals(bytes) === true
   await expect.poll(echoSucceeds, { timeout: 40_000 }).toBe(true)
-  await waitForForward(started.id, ({ connections }) => connections.open === 0)
-  await removeForward(started.id)
+  await waitForForward(forward.id, ({ connections }) => connections.open === 0)
+  await removeForward(forward.id)
   // Closing the context also closes its idle API server connections.
-  await app.client.call('contexts.close', { context: proxied })
+  await app.client.call('contexts.close', { context: proxiedContext })
   const countLeaks = async (): Promise<number> =>
-    (await proxy.stats()).connections.open + countSockets(localPortOf(started))
+    (await proxy.stats()).connections.open + countSockets(localPortOf(forward))
   await expect.poll(countLeaks, { timeout: 30_000 }).toBe(0)
   reportFigure('forwards.cut.left', await countLeaks(), 'connections', '0')
 })
 
 it('a forward stops with its context, persists across a restart and resumes only on request', async () => {
-  await openContext(proxied)
-  const started = await startForward(proxied, service, '80')
-  await waitForForward(started.id, ({ phase }) => phase === 'open')
-  await app.client.call('contexts.close', { context: proxied })
-  await waitForForward(started.id, ({ phase, reason }) => phase === 'stopped' && reason?.kind === 'notOpen')
-  await expect(getJson(localPortOf(started))).rejects.toThrow()
+  await openContext(proxiedContext)
+  const forward = await startForward(proxiedContext, service, '80')
+  await waitForForward(forward.id, ({ phase }) => phase === 'open')
+  await app.client.call('contexts.close', { context: proxiedContext })
+  await waitForForward(forward.id, ({ phase, reason }) => phase === 'stopped' && reason?.kind === 'notOpen')
+  await expect(getJson(localPortOf(forward))).rejects.toThrow()
   await app.stop()
-  const before = (await proxy.stats()).connections.total
-  await start()
-  const { forwards } = await waitForForward(started.id, ({ phase }) => phase === 'stopped')
-  expect(forwards.filter(({ id }) => id === started.id)).toMatchObject([
+  const connectionsBefore = (await proxy.stats()).connections.total
+  await launchApp()
+  const { forwards } = await waitForForward(forward.id, ({ phase }) => phase === 'stopped')
+  expect(forwards.filter(({ id }) => id === forward.id)).toMatchObject([
     {
-      id: started.id,
+      id: forward.id,
       phase: 'stopped',
       kind: 'Service',
       ref: service,
       ports: [{ asked: '80', remote: 8080 }],
     },
   ])
-  expect((await proxy.stats()).connections.total).toBe(before)
-  await app.client.call('forwards.restart', { id: started.id })
-  await waitForForward(started.id, ({ phase }) => phase === 'open')
-  expect(await getJson(localPortOf(started))).toMatchObject({ port: 8080 })
+  expect((await proxy.stats()).connections.total).toBe(connectionsBefore)
+  await app.client.call('forwards.restart', { id: forward.id })
+  await waitForForward(forward.id, ({ phase }) => phase === 'open')
+  expect(await getJson(localPortOf(forward))).toMatchObject({ port: 8080 })
 })
 
 describe('a webhook’s serving certificate', () => {
@@ -354,18 +360,18 @@ describe('a webhook’s serving certificate', () => {
       'jsonpath={..ready}',
     ]
     await expect.poll(async () => (await cluster.kubectl(slices)).stdout).toBe('true')
-    await openContext(direct)
-    const findings = app.client.open('admission.findings', { context: direct })
-    const serving = ({
+    await openContext(directContext)
+    const findings = app.client.open('admission.findings', { context: directContext })
+    const servingStates = ({
       webhooks,
     }: {
       readonly webhooks: readonly { readonly serving: { readonly state: string } }[]
     }) => webhooks.map(item => item.serving.state)
     await findings.until(
-      view => serving(view).length === 2 && serving(view).every(state => state === 'notChecked'),
+      view => servingStates(view).length === 2 && servingStates(view).every(state => state === 'notChecked'),
     )
     findings.update({ probeServers: true })
-    const view = await findings.until(next => serving(next).every(state => state === 'known'), 60_000)
+    const view = await findings.until(next => servingStates(next).every(state => state === 'known'), 60_000)
     expect(view.webhooks.map(item => item.serving)).toMatchObject([
       {
         certificate: { names: ['hook.default.svc'] },
@@ -387,17 +393,17 @@ describe('a webhook’s serving certificate', () => {
 })
 
 it('a read-only context stops its forwards and rejects new ones', async () => {
-  const started = await startForward(direct, web, 'http')
-  await waitForForward(started.id, ({ phase }) => phase === 'open')
-  await app.client.call('settings.change', { protectedIds: [direct] })
+  const forward = await startForward(directContext, web, 'http')
+  await waitForForward(forward.id, ({ phase }) => phase === 'open')
+  await app.client.call('settings.change', { protectedIds: [directContext] })
   await waitForForward(
-    started.id,
+    forward.id,
     ({ phase, reason }) => phase === 'stopped' && reason?.reason === 'ProtectedContext',
   )
-  await expect(getJson(localPortOf(started))).rejects.toThrow()
+  await expect(getJson(localPortOf(forward))).rejects.toThrow()
   const expectedError = { body: { kind: 'invalid', reason: 'ProtectedContext' } }
-  await expect(startForward(direct, web, 'http')).rejects.toMatchObject(expectedError)
-  await expect(app.client.call('forwards.restart', { id: started.id })).rejects.toMatchObject(expectedError)
+  await expect(startForward(directContext, web, 'http')).rejects.toMatchObject(expectedError)
+  await expect(app.client.call('forwards.restart', { id: forward.id })).rejects.toMatchObject(expectedError)
 })
 
 function hookObjects(port: number, bundle: string, otherBundle: string): string {

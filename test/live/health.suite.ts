@@ -54,7 +54,7 @@ describe('health on the realistic cluster', () => {
     const app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
     try {
       const context = (await app.openContext()).id
-      const open = (path: string) => {
+      const openTable = (path: string) => {
         const [group = '', version = '', resource = ''] = path.split('/')
         return app.client.open('tables.view', tableViewParams(context, { group, version, resource }))
       }
@@ -72,7 +72,7 @@ describe('health on the realistic cluster', () => {
         ],
       ]) {
         const { items } = await runHealth(`${path.split('/')[2]} -A`)
-        const stream = open(path)
+        const stream = openTable(path)
         const states = new Map<string, string>()
         await stream.until(frame => {
           for (const row of frame.rows)
@@ -85,7 +85,7 @@ describe('health on the realistic cluster', () => {
         )
       }
 
-      const databases = open('db.example.com/v1/databases')
+      const databases = openTable('db.example.com/v1/databases')
       await databases.until(isLive)
       const { status } = JSON.parse(
         (await cluster.kubectl('get database orders -n data -o json'.split(' '))).stdout,
@@ -107,8 +107,8 @@ describe('health on the realistic cluster', () => {
       const { rows } = await databases.until(frame => frame.rows[0]?.health?.state === 'degraded')
       expect(rows[0]?.cells.at(-1)).toBe('2/2, DiskFailed')
       expect((await runHealth('database orders -n data')).code).toBe(1)
-      const restore = ['patch', 'database', 'orders', '-n', 'data', '--subresource=status', '--type=merge']
-      await cluster.kubectl([...restore, '-p', JSON.stringify({ status })])
+      const patchArgs = ['patch', 'database', 'orders', '-n', 'data', '--subresource=status', '--type=merge']
+      await cluster.kubectl([...patchArgs, '-p', JSON.stringify({ status })])
       await databases.until(frame => frame.rows[0]?.health?.state === 'healthy')
     } finally {
       await app.stop()

@@ -21,7 +21,7 @@ const isComplete = ({ isLoading, revisions }: HelmRevisions): boolean =>
   !isLoading && revisions.every(({ isLoaded }) => isLoaded)
 const driftStates = ({ resources }: HelmResources): Record<string, string> =>
   Object.fromEntries(resources.map(({ kind, drift }) => [kind, drift.state]))
-const isChecked = ({ isLoading, resources }: HelmResources): boolean =>
+const isDriftLoaded = ({ isLoading, resources }: HelmResources): boolean =>
   !isLoading && resources.every(({ drift }) => drift.state !== 'loading')
 
 async function fetchHistory(release: Release, app = admin, id = context): Promise<readonly HelmRevision[]> {
@@ -61,10 +61,12 @@ async function expectEqualToHelm(release: Release): Promise<void> {
   await expect
     .poll(async () => {
       revisions = await fetchHistory(release)
-      return revisions.toReversed().map(({ revision, updated, status, chart, appVersion, description }) => ({
-        ...{ revision, updated, status, chart, description },
-        app_version: appVersion,
-      }))
+      return revisions
+        .toReversed()
+        .map(({ revision, updatedAt, status, chart, appVersion, description }) => ({
+          ...{ revision, updated: updatedAt, status, chart, description },
+          app_version: appVersion,
+        }))
     })
     .toEqual(history.map(entry => ({ ...entry, updated: Date.parse(entry.updated) })))
   for (const { revision, storage } of revisions) {
@@ -97,7 +99,7 @@ describe('releases installed by helm', () => {
   it.each(Object.values(realistic.releases))('$name is healthy and has no drift', async release => {
     const { storage } = await fetchLatest(release)
     const stream = admin.client.open('helm.resources', { context, storage, reveal: true })
-    const { resources } = await stream.until(isChecked)
+    const { resources } = await stream.until(isDriftLoaded)
     stream.close()
     expect(resources.filter(({ drift }) => drift.state !== 'inSync')).toEqual([])
     expect(new Set(resources.flatMap(({ health }) => health?.state ?? []))).toEqual(new Set(['healthy']))
@@ -167,7 +169,7 @@ describe('changed and unreadable releases', () => {
   it('detects drift and deleted objects as they happen', async () => {
     const { storage } = await fetchLatest(checkout)
     const stream = admin.client.open('helm.resources', { context, storage, reveal: false })
-    await stream.until(isChecked)
+    await stream.until(isDriftLoaded)
     await kubectl('scale deployment checkout -n shop --replicas=1')
     await kubectl('delete ingress checkout -n shop')
     await kubectl('annotate configmap checkout -n shop note=added')
@@ -195,7 +197,7 @@ describe('changed and unreadable releases', () => {
       const { storage } = await fetchLatest(realistic.releases.redis, team, id)
       const value = await team.client
         .open('helm.resources', { context: id, storage, reveal: false })
-        .until(isChecked)
+        .until(isDriftLoaded)
       expect(driftStates(value)).toEqual({ Service: 'inSync', StatefulSet: 'unknown' })
     } finally {
       await team.stop()
@@ -233,23 +235,23 @@ describe('changed and unreadable releases', () => {
     const { storage } = await fetchLatest(realistic.releases.redis, admin, id)
     const value = await admin.client
       .open('helm.resources', { context: id, storage, reveal: false })
-      .until(isChecked)
+      .until(isDriftLoaded)
     expect(driftStates(value)).toEqual({ Service: 'inSync', StatefulSet: 'unknown' })
   })
 
   it('lists the releases of many namespaces', async () => {
     const { data, type } = JSON.parse(await kubectl('get secret sh.helm.release.v1.redis.v1 -n shop -o json'))
-    const copies = realistic.namespaces.slice(0, isSoak ? undefined : 16).flatMap(namespace =>
+    const releaseSecrets = realistic.namespaces.slice(0, isSoak ? undefined : 16).flatMap(namespace =>
       ['one', 'two'].map(name => {
         const labels = { owner: 'helm', name, status: 'deployed', version: '1' }
         const metadata = { namespace, name: `sh.helm.release.v1.${name}.v1`, labels }
         return JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata, type, data })
       }),
     )
-    await cluster.kubectl(['create', '-f', '-'], { input: copies.join('\n') })
+    await cluster.kubectl(['create', '-f', '-'], { input: releaseSecrets.join('\n') })
     const { revisions } = await admin.client
       .open('helm.releases', { context })
-      .until(value => isComplete(value) && value.revisions.length > copies.length)
-    expect(revisions.filter(({ chart }) => chart === 'cache-0.9.2')).toHaveLength(copies.length + 1)
+      .until(value => isComplete(value) && value.revisions.length > releaseSecrets.length)
+    expect(revisions.filter(({ chart }) => chart === 'cache-0.9.2')).toHaveLength(releaseSecrets.length + 1)
   })
 })

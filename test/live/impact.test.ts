@@ -12,7 +12,7 @@ let cluster: Cluster
 let app: WriteHarness
 const signal = new AbortController().signal
 const group = 'admissionregistration.k8s.io'
-const admission = (kind: string, name: string, rest: object) => ({
+const admissionObject = (kind: string, name: string, rest: object) => ({
   apiVersion: `${group}/v1`,
   kind,
   metadata: { name },
@@ -26,15 +26,15 @@ const rule = {
 }
 const namespaceSelector = { matchLabels: { guarded: 'yes' } }
 const policy = (name: string, expression: string, spec: object = {}) =>
-  admission('ValidatingAdmissionPolicy', name, {
+  admissionObject('ValidatingAdmissionPolicy', name, {
     spec: { matchConstraints: { resourceRules: [rule] }, validations: [{ expression }], ...spec },
   })
 const binding = (name: string, action: string, spec: object = {}) =>
-  admission('ValidatingAdmissionPolicyBinding', name, {
+  admissionObject('ValidatingAdmissionPolicyBinding', name, {
     spec: { policyName: name, validationActions: [action], matchResources: { namespaceSelector }, ...spec },
   })
-const webhook = (change: object = {}) =>
-  admission('ValidatingWebhookConfiguration', 'hook', {
+const webhook = (overrides: object = {}) =>
+  admissionObject('ValidatingWebhookConfiguration', 'hook', {
     webhooks: [
       {
         ...{
@@ -44,7 +44,7 @@ const webhook = (change: object = {}) =>
           failurePolicy: 'Ignore',
         },
         clientConfig: { service: { namespace: 'one', name: 'absent' } },
-        ...{ rules: [rule], namespaceSelector, ...change },
+        ...{ rules: [rule], namespaceSelector, ...overrides },
       },
     ],
   })
@@ -66,14 +66,14 @@ const deployment = (namespace: string, name: string, replicas: number) => ({
 })
 const paramKind = { apiVersion: 'v1', kind: 'ConfigMap' }
 const paramRef = { name: 'limits', namespace: 'one', parameterNotFoundAction: 'Deny' }
-const limit = 'object.spec.replicas <= int(params.data.max)'
-const documents = (objects: readonly object[]) =>
+const limitExpression = 'object.spec.replicas <= int(params.data.max)'
+const joinDocuments = (objects: readonly object[]) =>
   objects.map(object => JSON.stringify(object)).join('\n---\n')
 
 beforeAll(async () => {
   cluster = await startCluster()
   await cluster.apply(
-    documents([
+    joinDocuments([
       { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'one', labels: { guarded: 'yes' } } },
       { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'two' } },
       { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'bare', namespace: 'default' }, spec: podSpec },
@@ -85,7 +85,7 @@ beforeAll(async () => {
       ],
       ...[
         configMap('limits', '5'),
-        policy('limit', limit, { paramKind }),
+        policy('limit', limitExpression, { paramKind }),
         binding('limit', 'Deny', { paramRef }),
         webhook(),
       ],
@@ -120,7 +120,7 @@ async function getImpact(plan: Plan, { engine } = app): Promise<Impact> {
   return latest as Impact
 }
 const getApplyImpact = async (...objects: readonly object[]) =>
-  getImpact(await app.plan(documents(objects), { method: apply(true) }))
+  getImpact(await app.plan(joinDocuments(objects), { method: apply(true) }))
 const getOperationImpact = async (operation: Operation, target: ObjectRef) =>
   getImpact(
     await app.engine.handlers['operations.plan'](
@@ -168,9 +168,9 @@ it('evaluates a policy that only fails on UPDATE', async () => {
 })
 
 it('reports no effect for a reworded message', async () => {
-  const reworded = policy('limit', limit, {
+  const reworded = policy('limit', limitExpression, {
     paramKind,
-    validations: [{ expression: limit, message: 'Too many.' }],
+    validations: [{ expression: limitExpression, message: 'Too many.' }],
   })
   expect(await getApplyImpact(reworded)).toMatchObject({ effects: [], gaps: [], checked: 4 })
 })
@@ -255,7 +255,7 @@ it('reports a gap when it cannot read the policies', async () => {
   const user = await startWriteHarness(cluster.userKubeconfig('team'))
   try {
     await cluster.kubectl(['create', 'rolebinding', 'team', '-n', 'one', '--clusterrole=edit', '--user=team'])
-    const text = documents([configMap('other', '1')])
+    const text = joinDocuments([configMap('other', '1')])
     await eventually('the role is granted', async () => (await user.plan(text)).canSend)
     expect((await getImpact(await user.plan(text), user)).gaps).toEqual([
       expect.stringContaining('Cannot check whether a policy uses'),
@@ -269,7 +269,7 @@ it('prints the impact on standard error in diff and a dry run, but not in apply 
   const cli = (command: string, ...objects: readonly object[]) =>
     runCli([...command.split(' '), '-f', '-', '--force-conflicts', '--kubeconfig', cluster.kubeconfig], {
       home: app.home,
-      input: documents(objects),
+      input: joinDocuments(objects),
     })
   const denyAll = {
     apiVersion: 'networking.k8s.io/v1',
@@ -303,18 +303,18 @@ it('warns of a lockout in the CLI when the user can read only the changed namesp
     metadata: { name: 'owner', namespace: 'two' },
     ...rest,
   })
-  const owner = (name: string) =>
+  const ownerBinding = (name: string) =>
     object('RoleBinding', { roleRef: { kind: 'Role', name: 'owner' }, subjects: [{ kind: 'User', name }] })
   const rules = [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }]
-  await cluster.apply(documents([object('Role', { rules }), owner('team')]))
+  await cluster.apply(joinDocuments([object('Role', { rules }), ownerBinding('team')]))
   const kubeconfig = cluster.userKubeconfig('team')
-  const canPatch = ['--kubeconfig', kubeconfig, 'auth', 'can-i', 'patch', 'rolebindings', '-n', 'two']
-  await eventually('the role is granted', async () => (await cluster.kubectl(canPatch)).code === 0)
+  const canIPatchArgs = ['--kubeconfig', kubeconfig, 'auth', 'can-i', 'patch', 'rolebindings', '-n', 'two']
+  await eventually('the role is granted', async () => (await cluster.kubectl(canIPatchArgs)).code === 0)
   const { code, stderr } = await runCli(
     ['diff', '-f', '-', '--force-conflicts', '--kubeconfig', kubeconfig],
     {
       home: app.home,
-      input: documents([owner('carol')]),
+      input: joinDocuments([ownerBinding('carol')]),
     },
   )
   expect([code, stderr]).toEqual([1, expect.stringContaining('danger: Would lock you out')])
@@ -323,13 +323,13 @@ it('warns of a lockout in the CLI when the user can read only the changed namesp
 
 it('does not apply a reviewed patch to an object that has changed since', async () => {
   const target = ref('', 'configmaps', 'patched', 'one')
-  await cluster.apply(documents([configMap('patched', '1')]))
+  await cluster.apply(joinDocuments([configMap('patched', '1')]))
   const patch = JSON.stringify([{ op: 'replace', path: '/data/max', value: '2' }])
   const plan = await app.engine.handlers['writes.planPatch'](
     { context: app.context, ref: target, kind: 'ConfigMap', patch },
     signal,
   )
-  await cluster.apply(documents([configMap('patched', '3')]))
+  await cluster.apply(joinDocuments([configMap('patched', '3')]))
   expect((await app.waitForRun(await app.send(plan))).phase).toBe('failed')
   expect((await app.get(target)).data).toEqual({ max: '3' })
 })

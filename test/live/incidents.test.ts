@@ -10,7 +10,7 @@ import { mapOptions, type RunningApp, startGatehouse } from './runningApp.ts'
 
 const runCli = warmCli()
 const pollOptions = { timeout: 90_000, interval: 300 }
-const cases = join(import.meta.dirname, '../cases')
+const casesDir = join(import.meta.dirname, '../cases')
 let cluster: Cluster
 let app: RunningApp
 let context: string
@@ -39,7 +39,7 @@ function kubectl(command: string, { input = '', until = '' } = {}): Promise<stri
 
 async function apply(file: string, edit = (text: string) => text): Promise<void> {
   const { url = '', caBundle = '' } = cluster.webhook.clientConfig('/')
-  const text = await readFile(join(cases, file), 'utf8')
+  const text = await readFile(join(casesDir, file), 'utf8')
   await kubectl('apply --validate=false -f -', {
     input: edit(text.replaceAll('@URL@/', url).replaceAll('@CA@', caBundle)),
   })
@@ -152,7 +152,7 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
   it.skipIf(!canInstallRealistic)(
     'reports the policy that failed a Helm upgrade in both the problem list and the map',
     async () => {
-      const chart = join(cases, 'window/failed-release')
+      const chart = join(casesDir, 'window/failed-release')
       await apply('window/policy-parameter.yaml')
       await kubectl('create deploy big --image=a --replicas=5 --dry-run=server', {
         until: 'failed expression',

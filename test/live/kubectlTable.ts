@@ -75,8 +75,8 @@ export function diffView(receiver: TableReceiver, output: KubectlOutput): readon
   if (output.header.length > 0 && header.join('|') !== output.header.join('|'))
     return [`columns ${header.join('|')} instead of ${output.header.join('|')}`]
   if (frame.total !== output.rows.length) return [`${frame.total} rows instead of ${output.rows.length}`]
-  const identity = ['NAMESPACE', 'NAME'].map(name => header.indexOf(name)).filter(index => index >= 0)
-  const keyOf = (cells: readonly string[]): string => identity.map(index => cells[index]).join('/')
+  const keyColumns = ['NAMESPACE', 'NAME'].map(name => header.indexOf(name)).filter(index => index >= 0)
+  const keyOf = (cells: readonly string[]): string => keyColumns.map(index => cells[index]).join('/')
   const expectedRows = new Map(output.rows.map(row => [keyOf(row), row]))
   const mismatches: string[] = []
   for (const { cells } of receiver.window()) {
@@ -134,15 +134,15 @@ export async function waitUntilEqual(
 
 /** Describes the differences between two tables. Ages may differ by up to `spanMs`. */
 export function diffTables(ours: PrintedTable, theirs: PrintedTable, spanMs: number): readonly string[] {
-  const show = (value: unknown): string => JSON.stringify(value)
-  if (show(ours.header) !== show(theirs.header))
-    return [`${show(ours.header)} instead of ${show(theirs.header)}`]
+  const toJson = (value: unknown): string => JSON.stringify(value)
+  if (toJson(ours.header) !== toJson(theirs.header))
+    return [`${toJson(ours.header)} instead of ${toJson(theirs.header)}`]
   if (ours.rows.length !== theirs.rows.length)
     return [`${ours.rows.length} rows instead of ${theirs.rows.length}`]
   return ours.rows.flatMap((row, index) => {
-    const other = theirs.rows[index] ?? []
-    const isSame = row.every((text, column) => isSameCell(text, other[column] ?? '', spanMs))
-    return isSame ? [] : [`${show(row)} instead of ${show(other)}`]
+    const theirRow = theirs.rows[index] ?? []
+    const isSame = row.every((text, column) => isSameCell(text, theirRow[column] ?? '', spanMs))
+    return isSame ? [] : [`${toJson(row)} instead of ${toJson(theirRow)}`]
   })
 }
 

@@ -20,7 +20,7 @@ let app: RunningApp
 let folder: string
 let pluginLog: string
 /** Accepts and counts connections, but never responds. */
-let silent: Server
+let silentListener: Server
 let connectionCount = 0
 const openSockets = new Set<Socket>()
 
@@ -29,13 +29,13 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'gatehouse-lazy-connections-'))
   pluginLog = join(folder, 'runs')
   await writeFile(pluginLog, '')
-  silent = createServer(socket => {
+  silentListener = createServer(socket => {
     connectionCount++
     openSockets.add(socket.resume())
     socket.on('close', () => openSockets.delete(socket))
     socket.on('error', () => undefined)
   })
-  await new Promise<void>(resolve => silent.listen(0, '127.0.0.1', resolve))
+  await new Promise<void>(resolve => silentListener.listen(0, '127.0.0.1', resolve))
   await writePlugin('plugin', `printf '%s' '${credential}'`)
   await writePlugin('hanging', 'sleep 600')
   const paths = await Promise.all(Array.from({ length: fileCount }, (_, index) => writeKubeconfig(index)))
@@ -43,7 +43,7 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   await app?.stop()
-  silent?.close()
+  silentListener?.close()
   await rm(folder, { recursive: true, force: true })
 })
 
@@ -79,27 +79,27 @@ const kubeconfig = (
   })
 
 const silentServer = (): object => ({
-  server: `https://127.0.0.1:${(silent.address() as { readonly port: number }).port}`,
+  server: `https://127.0.0.1:${(silentListener.address() as { readonly port: number }).port}`,
 })
 const realServer = (): object => ({ server: cluster.server, 'certificate-authority': cluster.caFile })
 
 /** Writes contexts that point to the silent server. The first file also has the special cases. */
 async function writeKubeconfig(index: number): Promise<string> {
-  const special = [
+  const specialContexts = [
     { name: 'real', server: realServer(), user: exec('plugin', 'real') },
     { name: 'second', server: realServer(), user: exec('plugin', 'second') },
     { name: 'refusing', server: { server: 'https://127.0.0.1:1' }, user: exec('plugin', 'refusing') },
     { name: 'hanging', server: realServer(), user: exec('hanging', 'hanging') },
   ]
   const silentContexts = Array.from(
-    { length: contextsPerFile - (index === 0 ? special.length : 0) },
+    { length: contextsPerFile - (index === 0 ? specialContexts.length : 0) },
     (_, position) => {
       const name = `silent-${index}-${position}`
       return { name, server: silentServer(), user: exec('plugin', name) }
     },
   )
   const path = join(folder, `config-${index}`)
-  await writeFile(path, kubeconfig(index === 0 ? [...special, ...silentContexts] : silentContexts))
+  await writeFile(path, kubeconfig(index === 0 ? [...specialContexts, ...silentContexts] : silentContexts))
   return path
 }
 
@@ -127,9 +127,9 @@ it('lists 500 contexts from 20 files without contacting a server or running a pl
 })
 
 it('opening a context contacts only its server and runs only its plugin, once', async () => {
-  const started = performance.now()
+  const startedAt = performance.now()
   const { id } = await app.openContext('real')
-  const elapsedMs = Math.round(performance.now() - started)
+  const elapsedMs = Math.round(performance.now() - startedAt)
   reportFigure('contexts.open', elapsedMs, 'ms', '<= 5000')
   const view = app.client.open(
     'tables.view',
@@ -148,14 +148,14 @@ it('slow and unreachable contexts do not delay others', async () => {
   for (const name of ['silent-3-1', 'silent-7-2', 'silent-9-9', 'refusing', 'hanging'])
     await app.client.call('contexts.open', { context: idOf(name) })
   await expect.poll(() => connectionCount, { timeout: 5000 }).toBeGreaterThan(0)
-  const started = performance.now()
+  const startedAt = performance.now()
   const { id } = await app.openContext('second')
   const view = app.client.open(
     'tables.view',
     tableViewParams(id, { group: '', version: 'v1', resource: 'nodes' }),
   )
   await view.until(isLive)
-  const elapsedMs = Math.round(performance.now() - started)
+  const elapsedMs = Math.round(performance.now() - startedAt)
   reportBudget('contexts.open.beside-dead', elapsedMs, 'ms', 5000)
   view.close()
 
@@ -171,12 +171,12 @@ it('slow and unreachable contexts do not delay others', async () => {
 it('closing contexts immediately closes their connections and stops their plugins', async () => {
   for (const name of ['silent-3-1', 'silent-7-2', 'silent-9-9', 'refusing', 'hanging'])
     await app.client.call('contexts.close', { context: idOf(name) })
-  const children = async (): Promise<string> => {
+  const readChildPids = async (): Promise<string> => {
     const tasks = await readFile(`/proc/${app.app.pid}/task/${app.app.pid}/children`, 'utf8')
     return tasks.trim()
   }
   await expect.poll(() => openSockets.size, { timeout: 2000 }).toBe(0)
-  await expect.poll(children, { timeout: 2000 }).toBe('')
+  await expect.poll(readChildPids, { timeout: 2000 }).toBe('')
 })
 
 it('picks up added and removed contexts automatically', async () => {
@@ -190,10 +190,10 @@ it('picks up added and removed contexts automatically', async () => {
   await list.until(hasContext('silent-5-0'))
   const { contexts: entries, clusters, users, ...rest } = parse(text) as Record<string, readonly object[]>
   const added = { name: 'added', context: { cluster: 'silent-5-1', user: 'silent-5-1' } }
-  const started = performance.now()
+  const startedAt = performance.now()
   await writeFile(path, JSON.stringify({ ...rest, clusters, users, contexts: [...entries!.slice(1), added] }))
   await list.until(value => hasContext('added')(value) && !hasContext('silent-5-0')(value))
-  reportFigure('contexts.reload', Math.round(performance.now() - started), 'ms', '<= 5000')
+  reportFigure('contexts.reload', Math.round(performance.now() - startedAt), 'ms', '<= 5000')
   await rm(join(folder, 'config-6'))
   await list.until(value => !hasContext('silent-6-0')(value))
   await writeFile(join(folder, 'config-6'), text.replaceAll('silent-5', 'silent-6'))

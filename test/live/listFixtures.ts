@@ -3,17 +3,17 @@ import { eventually } from './leaks.ts'
 
 /** Fixture objects of many kinds, in two versions: before and after a set of changes. */
 
-interface Version {
+interface FixtureValues {
   readonly replicas: number
   readonly host: string
   /** `spec.oil` of the sample Lantern resource. Other kinds reuse it as an arbitrary string. */
   readonly oil: string
-  readonly value: number
+  readonly priority: number
 }
 
-const versions: Readonly<Record<'before' | 'after', Version>> = {
-  before: { replicas: 2, host: 'a.example.com', oil: 'whale', value: 1000 },
-  after: { replicas: 3, host: 'b.example.com', oil: 'olive', value: 2000 },
+const versions: Readonly<Record<'before' | 'after', FixtureValues>> = {
+  before: { replicas: 2, host: 'a.example.com', oil: 'whale', priority: 1000 },
+  after: { replicas: 3, host: 'b.example.com', oil: 'olive', priority: 2000 },
 }
 
 /** Objects that exist only in the `before` version and must be deleted to reach `after`. */
@@ -22,9 +22,10 @@ export const removedObjects = ['configmap/leaves', 'service/leaves', 'ingress/le
 export function buildManifests(name: 'before' | 'after'): string {
   const version = versions[name]
   const objectNames = name === 'before' ? ['stays', 'leaves'] : ['stays', 'added']
-  return [...objectNames.flatMap(object => namespaced(object, version)), ...clusterWide(version)].join(
-    '\n---',
-  )
+  return [
+    ...objectNames.flatMap(object => namespacedManifests(object, version)),
+    ...clusterScopedManifests(version),
+  ].join('\n---')
 }
 
 /** The namespace and the Lantern CRD, which must be applied first. */
@@ -58,7 +59,7 @@ spec:
             properties: {oil: {type: string}, filled: {type: string, format: date-time}, wick: {type: integer}}`,
 ].join('\n---')
 
-function namespaced(name: string, { replicas, host, oil }: Version): readonly string[] {
+function namespacedManifests(name: string, { replicas, host, oil }: FixtureValues): readonly string[] {
   const metadata = `{name: ${name}, namespace: lists, labels: {set: "${oil}", fixed: "yes"}}`
   const pod = `{metadata: {labels: {app: ${name}}}, spec: {containers: [{name: main, image: "nginx:1", command: [sleep, "600"]}]}}`
   return [
@@ -137,7 +138,7 @@ source: {component: test, host: node-1}`,
   ]
 }
 
-function clusterWide({ oil, value }: Version): readonly string[] {
+function clusterScopedManifests({ oil, priority }: FixtureValues): readonly string[] {
   return [
     `
 apiVersion: storage.k8s.io/v1
@@ -156,7 +157,7 @@ rules: [{apiGroups: [""], resources: [pods], verbs: [get]}]`,
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
 metadata: {name: urgent-${oil}}
-value: ${value}
+value: ${priority}
 preemptionPolicy: Never`,
     `
 apiVersion: admissionregistration.k8s.io/v1

@@ -41,20 +41,20 @@ afterAll(async () => {
 })
 
 /** Compares every kind, with two kubectl processes at a time. */
-async function compareAll(id: string): Promise<void> {
+async function compareAll(figureId: string): Promise<void> {
   const mismatches: string[] = []
-  let equal = 0
+  let matchCount = 0
   const queue = [...views]
-  const compare = async (): Promise<void> => {
+  const runWorker = async (): Promise<void> => {
     for (let next = queue.pop(); next !== undefined; next = queue.pop()) {
       const [kind, view] = next
       const differences = await waitUntilEqual(cluster, kind, view, undefined, maxDelayMs)
-      if (differences.length === 0) equal++
+      if (differences.length === 0) matchCount++
       else mismatches.push(`${kind}: ${differences.slice(0, 3).join('; ')}`)
     }
   }
-  await Promise.all([compare(), compare()])
-  reportFigure(id, `${equal}/${views.size}`, `kinds of ${groupCount} groups`, 'all')
+  await Promise.all([runWorker(), runWorker()])
+  reportFigure(figureId, `${matchCount}/${views.size}`, `kinds of ${groupCount} groups`, 'all')
   expect(mismatches).toEqual([])
 }
 
@@ -71,22 +71,22 @@ it("lists match kubectl's columns, names, counts and cells", async () => {
 
 it('lists still match after many random changes', async () => {
   const minChanges = isSoak ? 1000 : 150
-  let changes = 0
+  let changeCount = 0
   // A busy machine needs more rounds. Each has its own namespace and seeds.
-  for (let round = 1; changes < minChanges; round++) {
+  for (let round = 1; changeCount < minChanges; round++) {
     const kinds = ['pods', 'configmaps'] as const
     const options = { rate: isSoak ? 250 : 50, seconds: 2, namespace: `churn-${round}` }
     for (const counts of await Promise.all(
       kinds.map((kind, index) => cluster.churn({ ...options, kind, seed: 2 * round + index })),
     )) {
-      changes += counts.created + counts.updated + counts.deleted
+      changeCount += counts.created + counts.updated + counts.deleted
       expect(counts.failed).toBe(0)
     }
   }
   await cluster.apply(buildManifests('after'))
   await cluster.kubectl(['delete', '-n', 'lists', '--wait=false', ...removedObjects])
-  reportFigure('lists.changes', changes, 'changes', `>= ${minChanges}`)
-  expect(changes).toBeGreaterThanOrEqual(minChanges)
+  reportFigure('lists.changes', changeCount, 'changes', `>= ${minChanges}`)
+  expect(changeCount).toBeGreaterThanOrEqual(minChanges)
   await compareAll('lists.equal.churn')
 })
 
@@ -132,16 +132,16 @@ it('updates the columns of an open list when its CRD changes', async () => {
 it('an initially empty list matches kubectl after an object is added', async () => {
   const { id } = await app.openContext()
   const kind = { group: '', version: 'v1', resource: 'replicationcontrollers' }
-  const empty = watchView(onFrame => app.client.open('tables.view', tableViewParams(id, kind), onFrame))
-  await empty.stream.until(isLive)
-  expect(empty.receiver.frame?.total).toBe(0)
+  const emptyView = watchView(onFrame => app.client.open('tables.view', tableViewParams(id, kind), onFrame))
+  await emptyView.stream.until(isLive)
+  expect(emptyView.receiver.frame?.total).toBe(0)
   await cluster.apply(`
 apiVersion: v1
 kind: ReplicationController
 metadata: {name: first, namespace: lists}
 spec: {replicas: 0, selector: {app: first}, template: {metadata: {labels: {app: first}}, spec: {containers: [{name: a, image: a}]}}}
 `)
-  await empty.stream.until(({ total }) => total === 1)
-  expect(await waitUntilEqual(cluster, 'replicationcontrollers', empty)).toEqual([])
-  empty.close()
+  await emptyView.stream.until(({ total }) => total === 1)
+  expect(await waitUntilEqual(cluster, 'replicationcontrollers', emptyView)).toEqual([])
+  emptyView.close()
 })

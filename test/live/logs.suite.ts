@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { seededRandom } from '#main/offline/sample/activity.ts'
-import { type MeasuredApp, startMeasured } from '../bench/product.ts'
+import { type MeasuredApp, startMeasuredApp } from '../bench/product.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { type Cluster, type FaultProxy, startProxy } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
@@ -37,7 +37,7 @@ let context: string
 beforeAll(async () => {
   cluster = sharedCluster()
   proxy = await startProxy(cluster)
-  app = await startMeasured({ kubeconfig: proxy.kubeconfig })
+  app = await startMeasuredApp({ kubeconfig: proxy.kubeconfig })
   client = await connectClient(app.url)
   const { contexts } = await client
     .open('contexts.list', {})
@@ -77,7 +77,7 @@ describe('a single Pod', () => {
     const frame = await stream.until(update => textsOf(update).includes('late'))
     expect(textsOf(frame)).toEqual(['line 1', 'line 2', 'line 3', 'line 4', 'line 5', 'late'])
     expect(linesOf(frame)[0]?.time).toMatch(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d+Z$/)
-    expect(frame.sources).toMatchObject([{ pod: 'plain', container: 'app', phase: 'live', lines: 6 }])
+    expect(frame.sources).toMatchObject([{ pod: 'plain', container: 'app', phase: 'live', lineCount: 6 }])
     stream.close()
   })
 
@@ -103,22 +103,22 @@ describe('a single Pod', () => {
   it('waits for a missing Pod and starts streaming automatically', async () => {
     const { stream } = open(objectTarget('pods', 'later'))
     await stream.until(update => update.sources.length === 0 && update.problems.length === 0)
-    const release = join(app.dataFolder, 'release-init')
-    const prepare = `echo preparing; until [ -e '${release}' ]; do sleep 0.1; done`
+    const releaseFile = join(app.dataFolder, 'release-init')
+    const prepare = `echo preparing; until [ -e '${releaseFile}' ]; do sleep 0.1; done`
     await createPod(cluster, 'later', {
       initContainers: [{ name: 'prepare', command: shell(prepare) }],
       containers: [{ name: 'app', command: shell('echo started; sleep 1000') }],
     })
     await stream.until(update => update.sources[0]?.phase === 'waiting')
-    await writeFile(release, '')
+    await writeFile(releaseFile, '')
     const frame = await stream.until(update => textsOf(update).includes('started'))
     expect(frame.sources.map(({ container }) => container)).toEqual(['app'])
     stream.close()
-    const all = open(objectTarget('pods', 'later'), { isAll: true })
-    const both = await all.stream.until(update => textsOf(update).length === 2)
-    expect(textsOf(both)).toEqual(['preparing', 'started'])
-    expect(both.sources.map(({ kind }) => kind)).toEqual(['init', 'container'])
-    all.stream.close()
+    const allContainers = open(objectTarget('pods', 'later'), { isAll: true })
+    const combinedFrame = await allContainers.stream.until(update => textsOf(update).length === 2)
+    expect(textsOf(combinedFrame)).toEqual(['preparing', 'started'])
+    expect(combinedFrame.sources.map(({ kind }) => kind)).toEqual(['init', 'container'])
+    allContainers.stream.close()
   })
 
   it('follows restarts without duplicate lines, and reads the previous logs', async () => {
@@ -133,8 +133,8 @@ describe('a single Pod', () => {
     expect(marksOf(frame).join()).not.toContain('missing')
     stream.close()
     const previous = open(objectTarget('pods', 'crashing'), { previous: true })
-    const before = await previous.stream.until(update => update.sources[0]?.phase === 'ended')
-    expect(textsOf(before)).toHaveLength(2)
+    const previousFrame = await previous.stream.until(update => update.sources[0]?.phase === 'ended')
+    expect(textsOf(previousFrame)).toHaveLength(2)
     previous.stream.close()
   })
 })
@@ -180,7 +180,7 @@ describe('pods of a Deployment', () => {
     expect(marksOf(scaledUp).join()).toMatch(/Now following Pod web-\S+\./)
     await cluster.apply(template(2))
     const scaledDown = await stream.until(update => update.sources.some(({ phase }) => phase === 'ended'))
-    expect(scaledDown.sources.map(({ lines }) => lines)).toEqual([6, 6, 6])
+    expect(scaledDown.sources.map(({ lineCount }) => lineCount)).toEqual([6, 6, 6])
     expect(marksOf(scaledDown).filter(text => text.includes('missing'))).toEqual([])
     stream.close()
   })
@@ -195,24 +195,24 @@ it('neither loses nor repeats lines across repeated disconnects', {
   })
   const { session, stream } = open(objectTarget('pods', 'counting'))
   await stream.until(update => linesOf(update).length > 0)
-  let faults = 0
-  while ((stream.value?.sources[0]?.lines ?? 0) < lineCount && faults < lineCount / 100) {
+  let faultCount = 0
+  while ((stream.value?.sources[0]?.lineCount ?? 0) < lineCount && faultCount < lineCount / 100) {
     await new Promise(resolve => setTimeout(resolve, 100 + random() * 900))
     if (random() < 0.7) await proxy.cut()
     else
       await proxy.addFault({ action: 'status', status: 503, count: 1, match: { path: '/pods/counting/log' } })
-    faults++
+    faultCount++
   }
   await proxy.clearFaults()
   await stream.until(update => textsOf(update).some(text => text.startsWith(`n ${lineCount} `)), 60_000)
   const text = await readSavedLog(client, session, join(app.dataFolder, 'counted.log'))
   const numbers = parseSequenceNumbers(text)
-  const inOrder = numbers.filter((number, index) => number === index + 1).length
+  const inOrderCount = numbers.filter((number, index) => number === index + 1).length
   const marks = text.split('\n').filter(line => line.startsWith('#'))
-  reportFigure('logs.reconnect', `${inOrder}/${lineCount}`, 'lines', 'all')
-  console.log(`seed ${seed}: ${faults} faults; marks: ${marks.join(' | ') || 'none'}`)
-  expect({ inOrder, count: numbers.length, marks }).toEqual({
-    inOrder: lineCount,
+  reportFigure('logs.reconnect', `${inOrderCount}/${lineCount}`, 'lines', 'all')
+  console.log(`seed ${seed}: ${faultCount} faults; marks: ${marks.join(' | ') || 'none'}`)
+  expect({ inOrderCount, count: numbers.length, marks }).toEqual({
+    inOrderCount: lineCount,
     count: lineCount,
     marks: [],
   })
@@ -232,19 +232,19 @@ it('accounts for every line at 50,000 lines per second, in bounded memory', {
   await app.watchLoop()
   const log = open(objectTarget('pods', 'flood'))
   const frame = await waitForAllLines(log, count)
-  const loop = await app.loop()
-  reportFigure('logs.accounted', `${frame.buffered + frame.dropped}/${count}`, 'lines', 'all')
+  const loop = await app.loopStats()
+  reportFigure('logs.accounted', `${frame.bufferedCount + frame.droppedCount}/${count}`, 'lines', 'all')
   reportFigure('logs.memory', Math.round(frame.bytes / 2 ** 20), 'MiB', '<= 64')
   console.log(
-    `buffered ${frame.buffered}, dropped ${frame.dropped}; longest main process task: ${loop.longestTask.toFixed(0)} ms CPU time, ${loop.longestDelay.toFixed(0)} ms wall time; ${(loop.cpu * 100).toFixed(0)} % of a core`,
+    `buffered ${frame.bufferedCount}, dropped ${frame.droppedCount}; longest main process task: ${loop.longestTask.toFixed(0)} ms CPU time, ${loop.longestDelay.toFixed(0)} ms wall time; ${(loop.cpu * 100).toFixed(0)} % of a core`,
   )
-  expect(frame.buffered + frame.dropped).toBe(count)
+  expect(frame.bufferedCount + frame.droppedCount).toBe(count)
   expect(frame.bytes).toBeLessThanOrEqual(64 * 2 ** 20)
   const text = await readSavedLog(client, log.session, join(app.dataFolder, 'flood.log'))
   const numbers = parseSequenceNumbers(text)
-  expect(numbers).toHaveLength(frame.buffered)
-  expect(numbers.every((number, index) => number === frame.dropped + index + 1)).toBe(true)
-  expect(text.startsWith('# ')).toBe(frame.dropped > 0)
+  expect(numbers).toHaveLength(frame.bufferedCount)
+  expect(numbers.every((number, index) => number === frame.droppedCount + index + 1)).toBe(true)
+  expect(text.startsWith('# ')).toBe(frame.droppedCount > 0)
   log.stream.close()
 })
 
@@ -252,7 +252,8 @@ async function waitForAllLines({ stream }: LogSubscription, count: number) {
   stream.update({ view: tailView(200) })
   return stream.until(
     update =>
-      update.buffered + update.dropped >= count && textsOf(update).at(-1)?.startsWith(`n ${count} `) === true,
+      update.bufferedCount + update.droppedCount >= count &&
+      textsOf(update).at(-1)?.startsWith(`n ${count} `) === true,
     60_000 + floodSeconds * 5000,
   )
 }

@@ -46,7 +46,11 @@ export async function startLossyProxy(cluster: Cluster): Promise<LossyProxy> {
     if (isWrite) writes.push(`${method} ${url.split('?')[0]}`)
     const upstream = request(
       {
-        host: target.hostname, port: target.port, method, path: url, ca: cluster.caPem,
+        host: target.hostname,
+        port: target.port,
+        method,
+        path: url,
+        ca: cluster.caPem,
         headers: { ...headers, host: target.host, authorization: `Bearer ${users[0].user.token}` },
       },
       response => {
@@ -72,7 +76,8 @@ export async function startLossyProxy(cluster: Cluster): Promise<LossyProxy> {
   const kubeconfig = `${cluster.dir}/lossy-proxy-${port}.kubeconfig`
   writeFileSync(kubeconfig, buildKubeconfig(port), { mode: 0o600 })
   return {
-    kubeconfig, writes,
+    kubeconfig,
+    writes,
     dropNextResponse: path => {
       nextFault = { path, action: 'dropResponse' }
     },
@@ -91,9 +96,13 @@ export async function startLossyProxy(cluster: Cluster): Promise<LossyProxy> {
 
 function buildKubeconfig(port: number): string {
   return JSON.stringify({
-    apiVersion: 'v1', kind: 'Config', 'current-context': 'lossy-proxy',
+    apiVersion: 'v1',
+    kind: 'Config',
+    'current-context': 'lossy-proxy',
     clusters: [{ name: 'lossy-proxy', cluster: { server: `http://127.0.0.1:${port}` } }],
     users: [{ name: 'lossy-proxy', user: {} }],
-    contexts: [{ name: 'lossy-proxy', context: { cluster: 'lossy-proxy', user: 'lossy-proxy', namespace: 'default' } }],
+    contexts: [
+      { name: 'lossy-proxy', context: { cluster: 'lossy-proxy', user: 'lossy-proxy', namespace: 'default' } },
+    ],
   })
 }

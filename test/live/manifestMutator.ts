@@ -38,9 +38,29 @@ function replaceAt(value: Json, [key, ...rest]: Path, replacement: Json | undefi
 const badNumbers = [-1, 0, 1, 2, 101, 1000, 70_000, 2_000_000_000]
 
 const badTexts = (text: string): readonly string[] => [
-  '', text.toUpperCase(), text.toLowerCase(), text.slice(1), text.slice(0, -1), `${text}x`, `${text}0`,
-  `${text} `, `-${text}`, `${text}_1`, `${text}.`, `/${text}`, `../${text}`, `${text}:1`, `${text} ${text}`,
-  text.padEnd(20, 'a'), text.padEnd(64, 'a'), text.padEnd(260, 'a'), 'Unknown', '0', '0.5', '150%', '*',
+  '',
+  text.toUpperCase(),
+  text.toLowerCase(),
+  text.slice(1),
+  text.slice(0, -1),
+  `${text}x`,
+  `${text}0`,
+  `${text} `,
+  `-${text}`,
+  `${text}_1`,
+  `${text}.`,
+  `/${text}`,
+  `../${text}`,
+  `${text}:1`,
+  `${text} ${text}`,
+  text.padEnd(20, 'a'),
+  text.padEnd(64, 'a'),
+  text.padEnd(260, 'a'),
+  'Unknown',
+  '0',
+  '0.5',
+  '150%',
+  '*',
 ]
 
 const fieldName = (path: Path): string => String(path.findLast(key => typeof key === 'string'))
@@ -53,14 +73,14 @@ function isEditable({ path: [top, second] }: Field, isUpdate: boolean): boolean 
 
 export class ManifestMutator {
   readonly #random: () => number
-  readonly #values: ReadonlyMap<string, readonly Field[]>
+  readonly #fieldsByName: ReadonlyMap<string, readonly Field[]>
 
   constructor(seed: number, manifests: readonly JsonObject[]) {
     this.#random = createRandom(seed)
     const fields = manifests
       .flatMap(manifest => listFields(manifest))
       .filter(field => isEditable(field, true))
-    this.#values = Map.groupBy(fields, ({ path }) => fieldName(path))
+    this.#fieldsByName = Map.groupBy(fields, ({ path }) => fieldName(path))
   }
 
   pick<T>(list: readonly T[]): T {
@@ -77,21 +97,21 @@ export class ManifestMutator {
   }
 
   #replacements({ path, value }: Field): readonly Json[] {
-    const similar = (this.#values.get(fieldName(path)) ?? [])
+    const similarValues = (this.#fieldsByName.get(fieldName(path)) ?? [])
       .map(field => field.value)
       .filter(other => typeof other === typeof value && Array.isArray(other) === Array.isArray(value))
-    const other = this.pick(similar) ?? value
+    const other = this.pick(similarValues) ?? value
     if (typeof value === 'boolean') return [!value]
     if (typeof value === 'number') return [this.pick(badNumbers), this.pick([...badNumbers, other])]
     if (typeof value === 'string') return [this.pick(badTexts(value)), this.pick(badTexts(value)), other]
     if (Array.isArray(value)) return value.length === 0 ? [] : [[], [...value, this.pick(value)]]
     const fields = childrenOf(value)
     if (fields.length === 0) return []
-    const [renamed] = this.pick(fields)
-    const misspelled = this.pick(badTexts(String(renamed)))
+    const [keyToRename] = this.pick(fields)
+    const misspelledKey = this.pick(badTexts(String(keyToRename)))
     return [
       {},
-      Object.fromEntries(fields.map(([name, child]) => [name === renamed ? misspelled : name, child])),
+      Object.fromEntries(fields.map(([name, child]) => [name === keyToRename ? misspelledKey : name, child])),
       // Add a field from a similar object.
       Object.fromEntries([
         ...fields,

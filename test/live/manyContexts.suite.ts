@@ -11,8 +11,8 @@ import { reportFigure } from './figures.ts'
 import { phasesOf, type RunningApp, startGatehouse, tableViewParams } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
-const healthy = ['healthy-1', 'healthy-2', 'healthy-3'] as const
-const failing = Array.from({ length: 17 }, (_, index) => {
+const healthyNames = ['healthy-1', 'healthy-2', 'healthy-3'] as const
+const failingContexts = Array.from({ length: 17 }, (_, index) => {
   const failures: readonly FailureMode[] = ['silent', 'refusing', 'unauthorized', 'hungPlugin']
   return { name: `failing-${index}`, failure: failures[index % failures.length]! }
 })
@@ -25,7 +25,7 @@ let clusters: ClusterSet
 beforeAll(async () => {
   cluster = sharedCluster()
   await cluster.load({ kind: 'configmaps', count: 300, namespace: 'many' })
-  clusters = await startClusterSet([...(await buildHealthyContexts()), ...failing])
+  clusters = await startClusterSet([...(await buildHealthyContexts()), ...failingContexts])
 })
 afterAll(async () => {
   await clusters?.stop()
@@ -37,7 +37,7 @@ async function buildHealthyContexts() {
     readonly clusters: readonly { readonly cluster: object }[]
     readonly users: readonly { readonly user: object }[]
   }
-  return healthy.map(name => ({
+  return healthyNames.map(name => ({
     name,
     cluster: config.clusters[0]!.cluster,
     user: config.users[0]!.user,
@@ -68,13 +68,13 @@ it('17 failing contexts do not delay three healthy ones', async () => {
   const baseline = await startGatehouse({ kubeconfig: clusters.kubeconfig })
   const withFailures = await startGatehouse({ kubeconfig: clusters.kubeconfig })
   try {
-    const ids = failing.map(({ name }) => idOf(withFailures, name))
+    const ids = failingContexts.map(({ name }) => idOf(withFailures, name))
     for (const context of ids) await withFailures.client.call('contexts.open', { context })
     for (const app of [baseline, withFailures]) await timeToRows(app, 'healthy-1')
     const baselineTimes: number[] = []
     const failureTimes: number[] = []
     for (let round = 0; round < rounds; round++)
-      for (const name of healthy) {
+      for (const name of healthyNames) {
         baselineTimes.push(await timeToRows(baseline, name))
         failureTimes.push(await timeToRows(withFailures, name))
       }
@@ -97,7 +97,7 @@ it('17 failing contexts do not delay three healthy ones', async () => {
 it('a merged list of 20 contexts shows the healthy rows promptly and the status of the others', async () => {
   const app = await startGatehouse({ kubeconfig: clusters.kubeconfig })
   try {
-    const ids = [...failing.map(({ name }) => name), ...healthy].map(name => idOf(app, name))
+    const ids = [...failingContexts.map(({ name }) => name), ...healthyNames].map(name => idOf(app, name))
     for (const context of ids) await app.client.call('contexts.open', { context })
     const startedAt = performance.now()
     const view = app.client.open('tables.view', {
@@ -105,11 +105,11 @@ it('a merged list of 20 contexts shows the healthy rows promptly and the status 
       sources: ids.map(context => ({ context, resource: configMaps, namespaces: [] })),
     })
     const frame = await view.until(
-      ({ sources }) => sources.filter(({ status }) => status.phase === 'live').length === healthy.length,
+      ({ sources }) => sources.filter(({ status }) => status.phase === 'live').length === healthyNames.length,
     )
     reportBudget('many.merged-20', performance.now() - startedAt, 'ms', 5000)
     expect(frame.sources).toHaveLength(20)
-    expect(new Set(frame.keys.map(key => key.slice(0, key.indexOf('|')))).size).toBe(healthy.length)
+    expect(new Set(frame.keys.map(key => key.slice(0, key.indexOf('|')))).size).toBe(healthyNames.length)
     const text = await app.client.call('tables.copy', {
       sources: ids.map(context => ({ context, resource: configMaps, namespaces: [] })),
       labelSelector: '',

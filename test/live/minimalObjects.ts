@@ -63,7 +63,7 @@ const deviceRequest = (version: string): Manifest =>
     ? { name: 'one', deviceClassName: 'op' }
     : { name: 'one', exactly: { deviceClassName: 'op' } }
 
-const taint: ManifestBuilder = () => ({
+const buildDeviceTaintRule: ManifestBuilder = () => ({
   spec: { deviceSelector: { driver: 'op.example.com' }, taint: { key: 'op', effect: 'NoSchedule' } },
 })
 
@@ -74,7 +74,10 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   '/endpoints': () => ({ subsets: [] }),
   '/events': (_version, { namespace, pod }) => ({
     involvedObject: { kind: 'Pod', namespace, name: pod.name, apiVersion: 'v1' },
-    reason: 'Tested', message: 'test event', type: 'Normal', reportingComponent: 'example.com/test',
+    reason: 'Tested',
+    message: 'test event',
+    type: 'Normal',
+    reportingComponent: 'example.com/test',
     source: { component: 'test' },
   }),
   '/limitranges': () => ({ spec: { limits: [{ type: 'PersistentVolumeClaim', max: { storage: '9Ti' } }] } }),
@@ -83,7 +86,9 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   '/persistentvolumeclaims': () => ({ spec: claim }),
   '/persistentvolumes': () => ({
     spec: {
-      capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], storageClassName: 'none',
+      capacity: { storage: '1Gi' },
+      accessModes: ['ReadWriteOnce'],
+      storageClassName: 'none',
       hostPath: { path: '/tmp/unused' },
     },
   }),
@@ -106,7 +111,8 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
     const [plural = '', ...group] = name.split('.')
     return {
       spec: {
-        group: group.join('.'), scope: 'Namespaced',
+        group: group.join('.'),
+        scope: 'Namespaced',
         names: { plural, singular: plural, kind: `K${plural}`, listKind: `K${plural}List` },
         versions: [
           { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } },
@@ -121,8 +127,13 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   'apps/statefulsets': () => ({ spec: { replicas: 0, serviceName: 'op', selector, template } }),
   'events.k8s.io/events': (_version, { namespace, pod }) => ({
     regarding: { kind: 'Pod', namespace, name: pod.name, apiVersion: 'v1' },
-    reason: 'Tested', note: 'test event', type: 'Normal', action: 'Test', eventTime: '2026-01-01T00:00:00.000000Z',
-    reportingController: 'example.com/test', reportingInstance: 'test-1',
+    reason: 'Tested',
+    note: 'test event',
+    type: 'Normal',
+    action: 'Test',
+    eventTime: '2026-01-01T00:00:00.000000Z',
+    reportingController: 'example.com/test',
+    reportingInstance: 'test-1',
   }),
   'authentication.k8s.io/selfsubjectreviews': () => ({}),
   'authentication.k8s.io/tokenreviews': () => ({ spec: { token: 'none' } }),
@@ -158,9 +169,15 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   }),
   'certificates.k8s.io/podcertificaterequests': (_version, { pod }) => ({
     spec: {
-      signerName: 'example.com/op', podName: pod.name, podUID: pod.uid, stubPKCS10Request: requestDer,
-      serviceAccountName: pod.account.name, serviceAccountUID: pod.account.uid,
-      nodeName: pod.node.name, nodeUID: pod.node.uid, maxExpirationSeconds: 86_400,
+      signerName: 'example.com/op',
+      podName: pod.name,
+      podUID: pod.uid,
+      stubPKCS10Request: requestDer,
+      serviceAccountName: pod.account.name,
+      serviceAccountUID: pod.account.uid,
+      nodeName: pod.node.name,
+      nodeUID: pod.node.uid,
+      maxExpirationSeconds: 86_400,
     },
   }),
   'networking.k8s.io/ingressclasses': () => ({ spec: { controller: 'example.com/op' } }),
@@ -203,7 +220,9 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   }),
   'admissionregistration.k8s.io/mutatingadmissionpolicies': () => ({
     spec: {
-      matchConstraints: { resourceRules: [unmatchedRule] }, reinvocationPolicy: 'Never', failurePolicy: 'Ignore',
+      matchConstraints: { resourceRules: [unmatchedRule] },
+      reinvocationPolicy: 'Never',
+      failurePolicy: 'Ignore',
       mutations: [{ patchType: 'ApplyConfiguration', applyConfiguration: { expression: 'Object{}' } }],
     },
   }),
@@ -216,7 +235,10 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   'coordination.k8s.io/leases': () => ({ spec: { holderIdentity: 'op' } }),
   'coordination.k8s.io/leasecandidates': () => ({
     spec: {
-      leaseName: 'op', binaryVersion: '1.36.0', emulationVersion: '1.36.0', strategy: 'OldestEmulationVersion',
+      leaseName: 'op',
+      binaryVersion: '1.36.0',
+      emulationVersion: '1.36.0',
+      strategy: 'OldestEmulationVersion',
     },
   }),
   'node.k8s.io/runtimeclasses': () => ({ handler: 'op' }),
@@ -230,12 +252,13 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
   }),
   'resource.k8s.io/resourceslices': (version, { name, pod }) => ({
     spec: {
-      driver: 'op.example.com', nodeName: pod.node.name,
+      driver: 'op.example.com',
+      nodeName: pod.node.name,
       pool: { name, generation: 1, resourceSliceCount: 1 },
       devices: [version === 'v1beta1' ? { name: 'one', basic: {} } : { name: 'one' }],
     },
   }),
-  'resource.k8s.io/devicetaintrules': taint,
+  'resource.k8s.io/devicetaintrules': buildDeviceTaintRule,
   'resource.k8s.io/resourcepoolstatusrequests': () => ({ spec: { driver: 'op.example.com' } }),
   'flowcontrol.apiserver.k8s.io/flowschemas': () => ({
     spec: { priorityLevelConfiguration: { name: 'catch-all' }, matchingPrecedence: 9999, rules: [] },
@@ -250,12 +273,12 @@ const builders: Readonly<Record<string, ManifestBuilder>> = {
 }
 
 /** Name generators for kinds that require a specific name format. */
-const nameGenerators: Readonly<Record<string, (count: number) => string>> = {
-  'apiregistration.k8s.io/apiservices': count => `v${count}.op.example.com`,
-  'apiextensions.k8s.io/customresourcedefinitions': count => `ops${count}.op.example.org`,
-  'networking.k8s.io/ipaddresses': count => `10.96.200.${count % 250}`,
-  'internal.apiserver.k8s.io/storageversions': count => `example.com.ops${count}`,
-  'certificates.k8s.io/clustertrustbundles': count => `op-${count}`,
+const nameGenerators: Readonly<Record<string, (id: number) => string>> = {
+  'apiregistration.k8s.io/apiservices': id => `v${id}.op.example.com`,
+  'apiextensions.k8s.io/customresourcedefinitions': id => `ops${id}.op.example.org`,
+  'networking.k8s.io/ipaddresses': id => `10.96.200.${id % 250}`,
+  'internal.apiserver.k8s.io/storageversions': id => `example.com.ops${id}`,
+  'certificates.k8s.io/clustertrustbundles': id => `op-${id}`,
 }
 
 interface ResourceId {
@@ -264,8 +287,8 @@ interface ResourceId {
   readonly resource: string
 }
 
-export function generateName({ group, resource }: ResourceId, count: number): string {
-  return nameGenerators[`${group}/${resource}`]?.(count) ?? `op-${count}`
+export function generateName({ group, resource }: ResourceId, id: number): string {
+  return nameGenerators[`${group}/${resource}`]?.(id) ?? `op-${id}`
 }
 
 /** Builds a manifest without a namespace. Returns null if the kind has no builder. */

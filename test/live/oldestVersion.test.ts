@@ -15,7 +15,7 @@ beforeAll(async () => {
   server = await startOldServer()
   await kubectl(['create', 'namespace', 'old'])
   const names = Array.from({ length: 900 }, (_, index) => `item-${String(index).padStart(4, '0')}`)
-  await apply(names.map(name => configMap(name, Number(name.slice(5)) % 2 === 0 ? 'even' : 'odd')))
+  await createAll(names.map(name => configMap(name, Number(name.slice(5)) % 2 === 0 ? 'even' : 'odd')))
   app = await startGatehouse({ kubeconfig: server.kubeconfig })
   context = (await app.openContext()).id
 }, 900_000)
@@ -37,7 +37,7 @@ async function kubectl(args: readonly string[], input?: string): Promise<string>
   return stdout
 }
 
-async function apply(items: readonly object[]): Promise<void> {
+async function createAll(items: readonly object[]): Promise<void> {
   await kubectl(['create', '-f', '-'], JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
 }
 
@@ -53,7 +53,7 @@ async function diffWithKubectl(view: WatchedView, ...args: readonly string[]): P
   }
 }
 
-const open = (resource: Parameters<typeof tableViewParams>[1], labelSelector = ''): WatchedView =>
+const openView = (resource: Parameters<typeof tableViewParams>[1], labelSelector = ''): WatchedView =>
   watchView(onFrame =>
     app.client.open('tables.view', { ...tableViewParams(context, resource), labelSelector }, onFrame),
   )
@@ -68,7 +68,7 @@ it('reports server version 1.31', async () => {
 
 it('lists 900 objects in pages like kubectl, then watches them', async () => {
   const startedAt = performance.now()
-  const view = open(configMaps)
+  const view = openView(configMaps)
   await view.stream.until(frame => isLive(frame) && frame.total >= 900)
   reportFigure('old.complete', Math.round(performance.now() - startedAt), 'ms', '<= 5000')
   expect(await diffWithKubectl(view, 'configmaps')).toEqual([])
@@ -85,7 +85,7 @@ it('lists 900 objects in pages like kubectl, then watches them', async () => {
 })
 
 it('applies label selectors on the server', async () => {
-  const view = open(configMaps, 'parity=odd')
+  const view = openView(configMaps, 'parity=odd')
   await view.stream.until(frame => isLive(frame) && frame.total === 450)
   expect(await diffWithKubectl(view, 'configmaps', '-l', 'parity=odd')).toEqual([])
   view.close()
@@ -121,16 +121,16 @@ it('lists admission policies without errors for kinds that 1.31 does not serve',
   await kubectl(['create', '-f', '-'], policy)
   const policies = app.client.open('admission.policies', { context })
   // Policies and bindings arrive through separate watches.
-  const found = await policies.until(
+  const policyList = await policies.until(
     value => value.policies.length > 0 && JSON.stringify(value).includes('old-binding'),
     15_000,
   )
-  expect(found.policies.map(({ policy }) => policy.name)).toContain('old-policy')
-  expect(JSON.stringify(found)).not.toMatch(/"kind":"(gone|serverFault|invalid)"/)
+  expect(policyList.policies.map(({ policy }) => policy.name)).toContain('old-policy')
+  expect(JSON.stringify(policyList)).not.toMatch(/"kind":"(gone|serverFault|invalid)"/)
   policies.close()
   const webhooks = app.client.open('admission.webhooks', { context })
-  const hooks = await webhooks.until(value => value !== null)
-  expect(JSON.stringify(hooks)).not.toMatch(/"kind":"(gone|serverFault|invalid)"/)
+  const webhookList = await webhooks.until(value => value !== null)
+  expect(JSON.stringify(webhookList)).not.toMatch(/"kind":"(gone|serverFault|invalid)"/)
   webhooks.close()
 })
 

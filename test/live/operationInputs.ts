@@ -21,11 +21,11 @@ export interface OperationFixture {
 }
 
 /** A label selector that matches only the objects created for this resource and version. */
-export const labelOf = (operation: Pick<ApiOperationSummary, 'resource' | 'version'>): string =>
+export const labelSelectorOf = (operation: Pick<ApiOperationSummary, 'resource' | 'version'>): string =>
   `op=${operation.resource}-${operation.version}`
 
-const merge = 'application/merge-patch+json'
-const json = 'application/json'
+const mergePatchType = 'application/merge-patch+json'
+const jsonType = 'application/json'
 
 /** Builds an operation's input, first creating any object that it deletes. */
 export async function prepareOperation(
@@ -33,15 +33,15 @@ export async function prepareOperation(
   fixture: OperationFixture,
   name: string,
 ): Promise<OperationInput> {
-  const special = await prepareSpecialCase(operation, fixture, name)
-  if (special !== null) return special
+  const specialInput = await prepareSpecialCase(operation, fixture, name)
+  if (specialInput !== null) return specialInput
   const values = getPathParams(operation, fixture, name)
   const path = expandPath(operation.path, values)
   const collection = path.slice(0, path.lastIndexOf('/'))
   switch (operation.action) {
     case 'create': {
       const body = buildObject(operation, fixture, name)
-      return { values, body: JSON.stringify(body), contentType: json }
+      return { values, body: JSON.stringify(body), contentType: jsonType }
     }
     case 'replace': {
       const live = await fixture.read(path)
@@ -51,18 +51,18 @@ export async function prepareOperation(
       return {
         values,
         body: JSON.stringify({ ...live, metadata: { ...metadata, labels } }),
-        contentType: json,
+        contentType: jsonType,
       }
     }
     case 'patch':
-      return { values, body: JSON.stringify(buildPatch(operation)), contentType: merge }
+      return { values, body: JSON.stringify(buildPatch(operation)), contentType: mergePatchType }
     case 'delete': {
       const targetName = await createDeletionTarget(operation, fixture, collection)
       return { values: withName(values, targetName), body: '', contentType: '' }
     }
     case 'deletecollection':
       await createDeletionTarget(operation, fixture, path)
-      return { values: [...values, ['labelSelector', labelOf(operation)]], body: '', contentType: '' }
+      return { values: [...values, ['labelSelector', labelSelectorOf(operation)]], body: '', contentType: '' }
     default:
       return { values, body: '', contentType: '' }
   }
@@ -89,11 +89,10 @@ export function buildObject(
   fixture: OperationFixture,
   name: string,
 ): Manifest {
-  const [key = '', value = ''] = labelOf(operation).split('=')
+  const [key = '', value = ''] = labelSelectorOf(operation).split('=')
   const kind = operation.kind
   const object = buildManifest(operation, kind, { [key]: value }, { ...fixture.context, name })
-  if (object === null)
-    throw new Error(`No manifest builder for ${operation.group}/${operation.resource}`)
+  if (object === null) throw new Error(`No manifest builder for ${operation.group}/${operation.resource}`)
   return object
 }
 
@@ -122,7 +121,7 @@ async function prepareSpecialCase(
 ): Promise<OperationInput | null> {
   const { group, resource, subresource, action, path, method } = operation
   const { context } = fixture
-  const toInput = (values: Values, body: Manifest | null = null, contentType = json): OperationInput => ({
+  const toInput = (values: Values, body: Manifest | null = null, contentType = jsonType): OperationInput => ({
     values,
     body: body === null ? '' : JSON.stringify(body),
     contentType: body === null ? '' : contentType,
@@ -137,20 +136,21 @@ async function prepareSpecialCase(
     return toInput([['name', name]], await fixture.read(`/api/v1/namespaces/${name}`))
   if (subresource === 'token')
     return toInput([namespace, ['name', name]], {
-      apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest',
+      apiVersion: 'authentication.k8s.io/v1',
+      kind: 'TokenRequest',
       spec: { audiences: ['example.com'], expirationSeconds: 600 },
     })
   if (resource !== 'pods' || subresource === '') return null
-  const running: Values = [namespace, ['name', context.pod.name]]
+  const runningPodParams: Values = [namespace, ['name', context.pod.name]]
   switch (subresource) {
     case 'exec':
-      return toInput([...running, ['command', 'echo'], ['command', 'hello'], ['stdout', 'true']])
+      return toInput([...runningPodParams, ['command', 'echo'], ['command', 'hello'], ['stdout', 'true']])
     case 'attach':
-      return toInput([...running, ['stdout', 'true']])
+      return toInput([...runningPodParams, ['stdout', 'true']])
     case 'portforward':
-      return toInput([...running, ['ports', '8080']])
+      return toInput([...runningPodParams, ['ports', '8080']])
     case 'log':
-      return toInput([...running, ['tailLines', '5']])
+      return toInput([...runningPodParams, ['tailLines', '5']])
     case 'binding': {
       const body = await prepareBinding(fixture)
       return toInput([namespace, ['name', (body.metadata as { name: string }).name]], body)
@@ -158,7 +158,9 @@ async function prepareSpecialCase(
     case 'eviction': {
       const targetName = await createUnscheduledPod(fixture)
       return toInput([namespace, ['name', targetName]], {
-        apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: targetName, namespace: context.namespace },
+        apiVersion: 'policy/v1',
+        kind: 'Eviction',
+        metadata: { name: targetName, namespace: context.namespace },
       })
     }
     default: {
@@ -167,7 +169,7 @@ async function prepareSpecialCase(
       const values: Values = [namespace, ['name', targetName]]
       const livePath = expandPath(path, values)
       if (action === 'replace') return toInput(values, await fixture.read(livePath))
-      return action === 'patch' ? toInput(values, {}, merge) : toInput(values)
+      return action === 'patch' ? toInput(values, {}, mergePatchType) : toInput(values)
     }
   }
 }
@@ -182,9 +184,12 @@ async function prepareBinding(fixture: OperationFixture): Promise<Manifest> {
 async function createUnscheduledPod(fixture: OperationFixture): Promise<string> {
   const name = `op-${fixture.nextId()}`
   await fixture.create(`/api/v1/namespaces/${fixture.context.namespace}/pods`, {
-    apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { op: 'target' } },
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, labels: { op: 'target' } },
     spec: {
-      schedulerName: 'missing-scheduler', terminationGracePeriodSeconds: 0,
+      schedulerName: 'missing-scheduler',
+      terminationGracePeriodSeconds: 0,
       containers: [{ name: 'main', image: 'example.invalid/none' }],
     },
   })

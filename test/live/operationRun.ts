@@ -1,6 +1,6 @@
 /** Runs an API explorer operation the same way as the UI and returns the outcome. */
 import { AppError, isAppError } from '#shared/errors/index.ts'
-import type { ApiCall, CallRoute, Handlers, OpenState } from '#shared/ipc/index.ts'
+import type { ApiCall, CallRoute, Handlers, StreamSource } from '#shared/ipc/index.ts'
 
 export interface Outcome {
   readonly route: CallRoute
@@ -26,26 +26,26 @@ const timeoutMs = 60_000
 export async function runCall(handlers: ExplorerHandlers, call: ApiCall): Promise<Outcome> {
   const signal = AbortSignal.timeout(timeoutMs)
   const { route, problems } = await handlers['explorer.preview'](call, signal)
-  const done: Outcome = { route, isDone: true, reason: '' }
-  const failed = (reason: string): Outcome => ({ route, isDone: false, reason })
-  if (problems.length > 0) return failed(problems.map(({ message }) => message).join(' '))
+  const success: Outcome = { route, isDone: true, reason: '' }
+  const failure = (reason: string): Outcome => ({ route, isDone: false, reason })
+  if (problems.length > 0) return failure(problems.map(({ message }) => message).join(' '))
   try {
     switch (route) {
       case 'read': {
         const { error } = await handlers['explorer.call']({ ...call, reveal: false }, signal)
-        return error === undefined ? done : failed(`${error.status} ${error.message}`)
+        return error === undefined ? success : failure(`${error.status} ${error.message}`)
       }
       case 'stream':
         return await waitForOutcome(
           notify => handlers['explorer.stream']({ ...call, reveal: false }, notify),
           ({ phase, error }) =>
-            phase === 'connecting' ? null : phase === 'failed' ? failed(formatError(error)) : done,
+            phase === 'connecting' ? null : phase === 'failed' ? failure(formatError(error)) : success,
         )
       case 'channel':
         return await waitForOutcome(
           notify => handlers['explorer.channel'](call, notify),
           ({ phase, error }) =>
-            phase === 'connecting' ? null : phase === 'failed' ? failed(formatError(error)) : done,
+            phase === 'connecting' ? null : phase === 'failed' ? failure(formatError(error)) : success,
         )
       case 'plan': {
         const plan = await handlers['explorer.plan'](call, signal)
@@ -63,14 +63,14 @@ export async function runCall(handlers: ExplorerHandlers, call: ApiCall): Promis
             phase === 'running'
               ? null
               : sentStep?.phase === 'done' && /^Status 2\d\d in \d+ ms, audit ID/.test(sentStep.note ?? '')
-                ? done
-                : failed(`${sentStep?.phase ?? phase}: ${formatError(sentStep?.error)}`),
+                ? success
+                : failure(`${sentStep?.phase ?? phase}: ${formatError(sentStep?.error)}`),
         )
       }
     }
   } catch (error) {
     if (!isAppError(error)) throw error
-    return failed(formatError(error.body))
+    return failure(formatError(error.body))
   }
 }
 
@@ -82,7 +82,7 @@ function formatError(error: AppError['body'] | undefined): string {
 
 /** Watches a stream until `evaluate` returns an outcome. */
 async function waitForOutcome<Update, Value>(
-  open: (notify: () => void) => OpenState<Update, Value>,
+  open: (notify: () => void) => StreamSource<Update, Value>,
   evaluate: (value: Value) => Outcome | null,
 ): Promise<Outcome> {
   const { promise, resolve, reject } = Promise.withResolvers<Outcome>()

@@ -6,7 +6,7 @@ import { at, type KubeObject, listAt, type ObjectRef, textAt } from '#shared/kub
 import { reportFigure } from './figures.ts'
 import { defineEdgeCaseTests } from './operationsEdgeCases.ts'
 import { connectEngine, type EngineUnderTest, eventually } from './operationsEngine.ts'
-import { binary, buildCsrManifests, operationObjects, texts, widget } from './operationsObjects.ts'
+import { binaryValue, buildCsrManifests, operationObjects, textValues, widget } from './operationsObjects.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let harness: EngineUnderTest
@@ -193,7 +193,9 @@ const cases: readonly Case[] = [
     { type: 'approve', reason: 'Verified', message: '' },
     () => harness.ref('certificatesigningrequests', 'good'),
     object =>
-      expect(listAt(object, 'status', 'conditions')).toMatchObject([{ type: 'Approved', reason: 'Verified' }]),
+      expect(listAt(object, 'status', 'conditions')).toMatchObject([
+        { type: 'Approved', reason: 'Verified' },
+      ]),
   ),
   testCase(
     { type: 'deny', reason: '', message: 'unknown' },
@@ -245,7 +247,10 @@ const cases: readonly Case[] = [
     { type: 'evict', grace: 1 },
     () => refTo('pods', 'standalone'),
     async () => {
-      await eventually('the pod is gone', async () => (await harness.find(refTo('pods', 'standalone'))) === null)
+      await eventually(
+        'the pod is gone',
+        async () => (await harness.find(refTo('pods', 'standalone'))) === null,
+      )
     },
   ),
   testCase(
@@ -402,7 +407,10 @@ it('reports a conflict instead of overwriting a concurrent replica change', asyn
 
 it.each(['configmaps', 'secrets'])('round-trips text and binary keys of %s byte for byte', async resource => {
   const ref = refTo(resource, 'bytes')
-  const values: Readonly<Record<string, Uint8Array<ArrayBuffer>>> = { 'store.p12': binary, ...texts }
+  const values: Readonly<Record<string, Uint8Array<ArrayBuffer>>> = {
+    'store.p12': binaryValue,
+    ...textValues,
+  }
   expect((await harness.execute({ type: 'keys', set: { ...values } }, ref)).phase).toBe('done')
   const keys = await harness.engine.handlers['operations.keys']({ context: harness.context, ref }, signal)
   expect(keys.map(({ key, bytes, format }) => [key, bytes, format])).toEqual([
@@ -410,23 +418,23 @@ it.each(['configmaps', 'secrets'])('round-trips text and binary keys of %s byte 
     ['crlf', 5, 'text'],
     ['empty', 0, 'text'],
     ['nul', 3, 'text'],
-    ['store.p12', binary.length, 'binary'],
+    ['store.p12', binaryValue.length, 'binary'],
   ])
   for (const [key, value] of Object.entries(values)) {
-    const read = await harness.engine.handlers['operations.keyValue'](
+    const storedValue = await harness.engine.handlers['operations.keyValue'](
       { context: harness.context, ref, key },
       signal,
     )
-    expect([key, Buffer.from(read).toString('hex')]).toEqual([key, Buffer.from(value).toString('hex')])
+    expect([key, Buffer.from(storedValue).toString('hex')]).toEqual([key, Buffer.from(value).toString('hex')])
   }
   // Swap a binary and a text value. Each key must end up in only one of data and binaryData.
-  await harness.execute({ type: 'keys', set: { 'store.p12': texts.crlf, crlf: binary } }, ref)
+  await harness.execute({ type: 'keys', set: { 'store.p12': textValues.crlf, crlf: binaryValue } }, ref)
   const swapped = await harness.get(ref)
-  const reread = await harness.engine.handlers['operations.keyValue'](
+  const swappedValue = await harness.engine.handlers['operations.keyValue'](
     { context: harness.context, ref, key: 'crlf' },
     signal,
   )
-  expect(Buffer.from(reread)).toEqual(Buffer.from(binary))
+  expect(Buffer.from(swappedValue)).toEqual(Buffer.from(binaryValue))
   if (resource === 'configmaps') {
     expect(at(swapped, 'data', 'store.p12')).toBe('a\r\nb\n')
     expect(at(swapped, 'binaryData', 'store.p12')).toBeUndefined()
@@ -451,7 +459,7 @@ it.each<[string, () => Operation, () => ObjectRef, string]>([
   ],
   [
     'setting a binary key',
-    () => ({ type: 'keys', set: { unchanged: binary } }),
+    () => ({ type: 'keys', set: { unchanged: binaryValue } }),
     () => refTo('configmaps', 'settings'),
     'data',
   ],
@@ -465,11 +473,11 @@ it.each<[string, () => Operation, () => ObjectRef, string]>([
   // A concurrent status update can cause a conflict, so retry with a new plan.
   await eventually('the undo succeeds', async () => {
     const plan = await harness.engine.handlers['writes.undo'](
-      { entries: [run.steps[0]?.entry ?? ''] },
+      { entries: [run.steps[0]?.entryId ?? ''] },
       signal,
     )
-    const undone = await (await harness.send(plan)).finished()
-    const [step] = undone.steps
+    const undoRun = await (await harness.send(plan)).finished()
+    const [step] = undoRun.steps
     if (step?.phase === 'failed' && step.error?.kind !== 'conflict') throw new Error(step.error?.message)
     return step?.phase === 'done'
   })

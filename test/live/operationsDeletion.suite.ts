@@ -120,14 +120,14 @@ async function setOwners(
 
 it('warns that deleting a Job orphans its Pods by default', async () => {
   await harness.cluster.apply(job)
-  const pods = async () =>
+  const listPods = async () =>
     (
       await api().list(harness.ref('pods', 'x').resource, {
         namespace: 'default',
         labelSelector: 'job-name=report',
       })
     ).items
-  await eventually('the Pod exists', async () => (await pods()).length === 1)
+  await eventually('the Pod exists', async () => (await listPods()).length === 1)
   const target = harness.ref('jobs.batch', 'report', 'default')
   const plan = await harness.plan(deleteOperation({ propagation: null }), target)
   expect(consequenceText(plan)).toMatch(
@@ -135,7 +135,7 @@ it('warns that deleting a Job orphans its Pods by default', async () => {
   )
   await (await harness.send(plan)).finished()
   await eventually('the Job is gone', async () => (await harness.find(target)) === null)
-  expect(await pods()).toHaveLength(1)
+  expect(await listPods()).toHaveLength(1)
 })
 
 it("counts a namespace's objects, requires typed confirmation and explains a stuck deletion", async () => {
@@ -162,17 +162,17 @@ it("counts a namespace's objects, requires typed confirmation and explains a stu
   expect(explanation?.finalizers).toMatchObject([
     { name: 'kubernetes', owner: expect.stringContaining('namespace controller') },
   ])
-  const remaining = explanation?.causes.find(({ text }) =>
+  const finalizerCause = explanation?.causes.find(({ text }) =>
     text.startsWith('Objects in the namespace still have finalizers'),
   )
-  expect(remaining?.refs.map(({ ref }) => ref.name)).toContain('blocked')
-  const broken = explanation?.causes.find(({ text }) => text.includes('API discovery failed'))
-  expect(broken?.refs.map(({ ref }) => ref.name)).toEqual(['v1.broken.test.dev'])
-  const blocked = await harness.engine.handlers['operations.stuck'](
+  expect(finalizerCause?.refs.map(({ ref }) => ref.name)).toContain('blocked')
+  const discoveryCause = explanation?.causes.find(({ text }) => text.includes('API discovery failed'))
+  expect(discoveryCause?.refs.map(({ ref }) => ref.name)).toEqual(['v1.broken.test.dev'])
+  const configMapExplanation = await harness.engine.handlers['operations.stuck'](
     { context: harness.context, ref: harness.ref('configmaps', 'blocked', 'full') },
     signal,
   )
-  expect(blocked?.finalizers).toMatchObject([
+  expect(configMapExplanation?.finalizers).toMatchObject([
     { name: 'test.dev/hold', owner: expect.stringMatching(/unknown controller; field manager: test/) },
   ])
   // Unblock the deletion by removing the finalizer and the unavailable APIService.
@@ -320,14 +320,14 @@ it('includes an owned namespace and its contents', async () => {
 
 it('retries only the failed deletions, with an updated preview', async () => {
   const refs = ['unchanged', 'changed'].map(name => harness.ref('configmaps', name, 'default'))
-  const changed = harness.ref('configmaps', 'changed', 'default')
+  const changedRef = harness.ref('configmaps', 'changed', 'default')
   for (const { name, namespace } of refs) await create('ConfigMap', { name, namespace })
-  const first = await harness.plan(deleteOperation({ preconditions: 'version' }), ...refs)
-  await harness.execute({ type: 'labels', changes: { a: 'b' } }, changed)
-  await create('Secret', { name: 'later', namespace: 'default', ...(await ownedBy(changed)) })
-  const { id } = await (await harness.send(first)).finished()
+  const firstPlan = await harness.plan(deleteOperation({ preconditions: 'version' }), ...refs)
+  await harness.execute({ type: 'labels', changes: { a: 'b' } }, changedRef)
+  await create('Secret', { name: 'later', namespace: 'default', ...(await ownedBy(changedRef)) })
+  const { id } = await (await harness.send(firstPlan)).finished()
   const plan = await harness.engine.handlers['writes.planRetry']({ run: id }, signal)
-  expect(plan).toMatchObject({ canSend: true, steps: [{ ref: changed }] })
+  expect(plan).toMatchObject({ canSend: true, steps: [{ ref: changedRef }] })
   expect(consequenceText(plan)).toContain('1 Secret will also be deleted')
 })
 

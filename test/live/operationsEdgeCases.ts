@@ -36,9 +36,9 @@ const cases: Readonly<Record<string, (harness: EngineUnderTest) => Promise<void>
   },
   'a bulk operation skips unchanged objects, and a retry does not bypass a rejection': async harness => {
     const refs = ['raced', 'frozen'].map(name => harness.ref('configmaps', name, 'ops'))
-    const label = { type: 'labels', changes: { bulk: 'yes' } } as const
-    await harness.execute(label, ...refs.slice(1))
-    expect((await harness.execute(label, ...refs)).steps.map(({ phase }) => phase)).toEqual([
+    const labelOperation = { type: 'labels', changes: { bulk: 'yes' } } as const
+    await harness.execute(labelOperation, ...refs.slice(1))
+    expect((await harness.execute(labelOperation, ...refs)).steps.map(({ phase }) => phase)).toEqual([
       'done',
       'unchanged',
     ])
@@ -78,7 +78,7 @@ const cases: Readonly<Record<string, (harness: EngineUnderTest) => Promise<void>
     expect([metadata.finalizers, spec]).toEqual([['b.dev/b'], {}])
   },
   'shows the CSR subject, needs only the approver role and reports missing permissions': async harness => {
-    await harness.cluster.apply(approver)
+    await harness.cluster.apply(approverRbac)
     const viewer = await connectEngine(harness.cluster, harness.cluster.userKubeconfig('viewer'))
     const getDenial = (type: OperationType, ...targets: ObjectRef[]) =>
       viewer.engine.handlers['operations.denial']({ context: viewer.context, type, targets }, signal)
@@ -104,7 +104,7 @@ const cases: Readonly<Record<string, (harness: EngineUnderTest) => Promise<void>
   },
 }
 
-const approver = `
+const approverRbac = `
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: approver}

@@ -73,7 +73,12 @@ export async function connectEngine(cluster: Cluster, kubeconfig: string): Promi
     return watchRun(engine, run)
   }
   return {
-    cluster, engine, context, find, plan, send,
+    cluster,
+    engine,
+    context,
+    find,
+    plan,
+    send,
     ref: (resource, name, namespace = '') => {
       const match = api.discovery
         .get()

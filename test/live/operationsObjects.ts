@@ -147,10 +147,10 @@ spec: {size: 2}
 `
 
 /** A PKCS#12 header followed by invalid UTF-8, a NUL and a CRLF. */
-export const binary = Uint8Array.from([
+export const binaryValue = Uint8Array.from([
   0x30, 0x82, 0x0a, 0x26, 0x02, 0x01, 0x03, 0xfe, 0xff, 0x00, 0xc3, 0x28, 0x0d, 0x0a, 0x80,
 ])
-export const texts = {
+export const textValues = {
   bom: Uint8Array.from([0xef, 0xbb, 0xbf, 0x61]),
   crlf: new TextEncoder().encode('a\r\nb\n'),
   nul: Uint8Array.from([0x61, 0x00, 0x62]),

@@ -4,18 +4,18 @@ import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { type RunningApp, startGatehouse } from './runningApp.ts'
 
 let cluster: Cluster
-let admin: RunningApp
-let team: RunningApp
+let adminApp: RunningApp
+let restrictedApp: RunningApp
 
 beforeAll(async () => {
   cluster = await startCluster()
   await cluster.apply(objects)
-  admin = await startGatehouse({ kubeconfig: cluster.kubeconfig })
-  team = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
+  adminApp = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+  restrictedApp = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
 })
 afterAll(async () => {
-  await admin?.stop()
-  await team?.stop()
+  await adminApp?.stop()
+  await restrictedApp?.stop()
   await cluster?.stop()
 })
 
@@ -25,8 +25,8 @@ const findWorkload = (overview: Overview, kind: string) =>
   overview.workloads.find(({ source }) => source.kind === kind)
 
 it('a real server reports its version, health checks and certificates', async () => {
-  const { id } = await admin.openContext()
-  const stream = admin.client.open('overview.controlPlane', { context: id })
+  const { id } = await adminApp.openContext()
+  const stream = adminApp.client.open('overview.controlPlane', { context: id })
   const { server, health, certificates } = await stream.until(
     value => value.health.every(({ state }) => state === 'good') && value.certificates.items.length >= 2,
   )
@@ -43,8 +43,8 @@ it('a real server reports its version, health checks and certificates', async ()
 })
 
 it('counts workloads and PVCs by state', async () => {
-  const { id } = await admin.openContext()
-  const stream = admin.client.open('overview.view', { context: id })
+  const { id } = await adminApp.openContext()
+  const stream = adminApp.client.open('overview.view', { context: id })
   const overview = await stream.until(
     value =>
       [...value.workloads, value.claims].every(({ source }) => source.state === 'live') &&
@@ -57,9 +57,9 @@ it('counts workloads and PVCs by state', async () => {
 })
 
 it('lists a stuck namespace and an unavailable APIService as problems', async () => {
-  const { id } = await admin.openContext()
+  const { id } = await adminApp.openContext()
   await cluster.kubectl(['delete', 'namespace', 'stuck', '--wait=false'])
-  const stream = admin.client.open('graph.problems', { context: id, isBackground: false })
+  const stream = adminApp.client.open('graph.problems', { context: id, isBackground: false })
   await stream.until(({ problems }) => {
     const names = problems
       .flatMap(({ responsible, affected }) => [responsible, ...affected])
@@ -70,23 +70,23 @@ it('lists a stuck namespace and an unavailable APIService as problems', async ()
 })
 
 it('reports each denied verb and resource for a user without permissions', async () => {
-  const { id } = await team.openContext()
-  const stream = team.client.open('overview.view', { context: id })
+  const { id } = await restrictedApp.openContext()
+  const stream = restrictedApp.client.open('overview.view', { context: id })
   const overview = await stream.until(
     value =>
       findWorkload(value, 'Pod')?.source.state === 'unreadable' && value.nodes.source.state === 'unreadable',
   )
   expect(findWorkload(overview, 'Pod')?.source.error?.message).toMatch(/cannot list resource "pods"/)
   expect(overview.nodes.source.error?.message).toMatch(/nodes/)
-  await expect(team.client.call('overview.tlsSecrets', { context: id })).rejects.toMatchObject({
+  await expect(restrictedApp.client.call('overview.tlsSecrets', { context: id })).rejects.toMatchObject({
     body: { kind: 'denied', message: expect.stringMatching(/cannot list resource "secrets"/) },
   })
   stream.close()
 })
 
 it("records a session's requests with status and audit ID, and its open streams", async () => {
-  const { id } = await admin.openContext()
-  const stream = admin.client.open('diagnostics.timings', { context: id })
+  const { id } = await adminApp.openContext()
+  const stream = adminApp.client.open('diagnostics.timings', { context: id })
   const { detail } = await stream.until(value => (value.detail?.requests.length ?? 0) > 5)
   expect(detail?.requests.every(({ path }) => !/token|bearer/i.test(path))).toBe(true)
   expect(detail?.requests.some(({ auditId, status }) => status === 200 && /^[\w-]{30,}$/.test(auditId))).toBe(

@@ -11,7 +11,7 @@ const rule = (group: string, resource: string, ...operations: readonly string[])
 const inNamespace = (name: string) => ({
   namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } },
 })
-const configMaps = rule('', 'configmaps', 'CREATE', 'UPDATE')
+const configMapRule = rule('', 'configmaps', 'CREATE', 'UPDATE')
 const hasKey = (key: string): string => `has(object.data) && '${key}' in object.data`
 const missingKey = (key: string): string => `!(${hasKey(key)})`
 const onlyWithKey = (key: string) => [{ name: key, expression: hasKey(key) }]
@@ -19,7 +19,7 @@ const onlyWithKey = (key: string) => [{ name: key, expression: hasKey(key) }]
 function policy(
   type: 'Validating' | 'Mutating',
   name: string,
-  match: object,
+  resourceRule: object,
   spec: object,
   bindings: Readonly<Record<string, object>> = { [name]: inNamespace('rules') },
   bindingSpec: object = {},
@@ -31,7 +31,7 @@ function policy(
       kind: `${type}AdmissionPolicy`,
       metadata: { name },
       spec: {
-        matchConstraints: { resourceRules: [match] },
+        matchConstraints: { resourceRules: [resourceRule] },
         ...(isValidating ? {} : { reinvocationPolicy: 'Never' }),
         ...spec,
       },
@@ -57,7 +57,7 @@ const policies: readonly object[] = [
   ...policy(
     'Validating',
     'keys',
-    configMaps,
+    configMapRule,
     {
       validations: [
         { expression: missingKey('short'), message: 'this key is reserved' },
@@ -84,7 +84,7 @@ const policies: readonly object[] = [
     },
     { 'keys-rules': inNamespace('rules'), 'keys-other': inNamespace('other') },
   ),
-  ...policy('Validating', 'condition', configMaps, {
+  ...policy('Validating', 'condition', configMapRule, {
     matchConditions: [
       ...onlyWithKey('condition'),
       { name: 'broken', expression: `object.data.absent == 'x'` },
@@ -94,7 +94,7 @@ const policies: readonly object[] = [
   ...policy(
     'Validating',
     'advice',
-    configMaps,
+    configMapRule,
     { matchConditions: onlyWithKey('advice'), validations: alwaysDeny },
     undefined,
     { validationActions: ['Warn'] },
@@ -127,14 +127,14 @@ const policies: readonly object[] = [
       },
     ],
   }),
-  ...policy('Mutating', 'mutate-error', configMaps, {
+  ...policy('Mutating', 'mutate-error', configMapRule, {
     matchConditions: onlyWithKey('mutate-error'),
     mutations: [
       patch(`[JSONPatch{op: 'add', path: '/data/a', value: 'a'}]`),
       patch(`[JSONPatch{op: 'add', path: '/data/b', value: object.data.absent}]`),
     ],
   }),
-  ...policy('Mutating', 'mutate-patch', configMaps, {
+  ...policy('Mutating', 'mutate-patch', configMapRule, {
     matchConditions: onlyWithKey('mutate-patch'),
     mutations: [
       { patchType: 'ApplyConfiguration', applyConfiguration: { expression: `Object{data: {'a': 'a'}}` } },
@@ -147,7 +147,7 @@ function webhooks(server: Webhook): readonly object[] {
   const hook = (key: string, path: string) => ({
     name: `${key}.example.com`,
     clientConfig: server.clientConfig(path),
-    rules: [configMaps],
+    rules: [configMapRule],
     matchConditions: onlyWithKey(key),
     sideEffects: 'None',
     timeoutSeconds: 1,
@@ -170,22 +170,22 @@ function webhooks(server: Webhook): readonly object[] {
   ]
 }
 
-const core = (kind: string, namespace: string, name: string, spec: object) => ({
+const coreObject = (kind: string, namespace: string, name: string, spec: object) => ({
   apiVersion: 'v1',
   kind,
   metadata: { namespace, name },
   spec,
 })
-const enforce = 'pod-security.kubernetes.io/enforce'
+const enforceLabel = 'pod-security.kubernetes.io/enforce'
 const namespaceLabels = {
   rules: {},
   other: {},
   full: {},
   sized: {},
   limits: {},
-  strict: { [enforce]: 'restricted' },
-  'base-a': { [enforce]: 'baseline' },
-  'base-b': { [enforce]: 'baseline' },
+  strict: { [enforceLabel]: 'restricted' },
+  'base-a': { [enforceLabel]: 'baseline' },
+  'base-b': { [enforceLabel]: 'baseline' },
 }
 
 export const namespaces: readonly string[] = Object.keys(namespaceLabels)
@@ -197,12 +197,14 @@ export function pastedErrorObjects(server: Webhook): readonly object[] {
       kind: 'Namespace',
       metadata: { name, labels },
     })),
-    core('ResourceQuota', 'full', 'compute', { hard: { pods: '0' } }),
-    core('ResourceQuota', 'sized', 'compute', { hard: { pods: '9' } }),
-    core('ResourceQuota', 'sized', 'memory', { hard: { 'requests.memory': '1Gi' } }),
-    core('LimitRange', 'limits', 'cpu', { limits: [{ type: 'Container', max: { cpu: '1' } }] }),
-    core('LimitRange', 'limits', 'memory', { limits: [{ type: 'Container', min: { memory: '64Mi' } }] }),
-    core('LimitRange', 'other', 'ratio', {
+    coreObject('ResourceQuota', 'full', 'compute', { hard: { pods: '0' } }),
+    coreObject('ResourceQuota', 'sized', 'compute', { hard: { pods: '9' } }),
+    coreObject('ResourceQuota', 'sized', 'memory', { hard: { 'requests.memory': '1Gi' } }),
+    coreObject('LimitRange', 'limits', 'cpu', { limits: [{ type: 'Container', max: { cpu: '1' } }] }),
+    coreObject('LimitRange', 'limits', 'memory', {
+      limits: [{ type: 'Container', min: { memory: '64Mi' } }],
+    }),
+    coreObject('LimitRange', 'other', 'ratio', {
       limits: [{ type: 'Container', maxLimitRequestRatio: { cpu: '2' } }],
     }),
     ...policies,

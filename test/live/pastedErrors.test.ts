@@ -11,9 +11,10 @@ let cluster: Cluster
 let app: RunningApp
 let context: string
 
-const json = (objects: readonly object[]): string => objects.map(item => JSON.stringify(item)).join('\n')
+const toJsonLines = (objects: readonly object[]): string =>
+  objects.map(item => JSON.stringify(item)).join('\n')
 const kubectl = async (command: string, ...objects: readonly object[]): Promise<string> =>
-  (await cluster.kubectl(command.split(' '), { input: json(objects) })).stderr
+  (await cluster.kubectl(command.split(' '), { input: toJsonLines(objects) })).stderr
 
 const configMap = (name: string, key: string) => ({
   apiVersion: 'v1',
@@ -22,7 +23,7 @@ const configMap = (name: string, key: string) => ({
   data: { [key]: 'x' },
 })
 /** Each data key triggers a different policy or webhook in pastedErrorObjects.ts. */
-const createKey =
+const configMapError =
   (key: string, namespace = 'rules') =>
   () =>
     kubectl(`create configmap ${key} -n ${namespace} --from-literal=${key}=x --dry-run=server`)
@@ -30,7 +31,7 @@ const podSpec = (container: object = {}, spec: object = {}) => ({
   containers: [{ name: 'app', image: 'app:1', ...container }],
   ...spec,
 })
-const createPod = (namespace: string, container?: object, spec?: object) => () =>
+const podError = (namespace: string, container?: object, spec?: object) => () =>
   kubectl(`create -n ${namespace} -f -`, {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -64,7 +65,7 @@ const controllerError =
     )
   }
 
-const helm = (name: string, replicas: number): Promise<string> =>
+const helmError = (name: string, replicas: number): Promise<string> =>
   upgradeRelease(cluster, { namespace: 'rules', name }, 'webapp', { replicas }).then(
     () => '',
     (error: { readonly stderr: string }) => error.stderr,
@@ -98,44 +99,52 @@ async function expectCauses(text: string, expected: readonly string[]): Promise<
     const targets = (await findCauses(variant)).flatMap(cause => cause.targets)
     const summaries = [...new Set(targets.map(summarize))]
     // A line break inside the name of a Pod Security check becomes a space.
-    const comparable = (all: readonly string[]) =>
+    const normalize = (all: readonly string[]) =>
       variant === wrapped || variant === prefixed ? all.map(item => item.replaceAll(' ', '')) : all
-    expect(comparable(summaries), variant).toEqual(comparable(expected))
+    expect(normalize(summaries), variant).toEqual(normalize(expected))
   }
 }
 
 const rule = (policy: string, path: string, binding = policy): string =>
   `validating/${policy} validating/${binding} ${path}`
-const keys = (index: number): string => rule('keys', `validations[${index}]`, 'keys-rules')
-const latest = rule('images', 'validations[1]')
-const restricted =
+const keysRule = (index: number): string => rule('keys', `validations[${index}]`, 'keys-rules')
+const latestTagRule = rule('images', 'validations[1]')
+const restrictedViolations =
   'namespaces /strict, allowPrivilegeEscalation != false, unrestricted capabilities, runAsNonRoot != true, seccompProfile'
 
 const cases: readonly (readonly [string, () => Promise<string>, ...string[]])[] = [
-  ['a static message', createKey('short'), keys(0)],
-  ['a message that starts with another rule’s message', createKey('long'), keys(1)],
-  ['a rule without a message', createKey('bare'), keys(2)],
-  ['a concatenated messageExpression', createKey('joined'), keys(3)],
-  ['a formatted messageExpression', createKey('format'), keys(4)],
-  ['a CEL runtime error', createKey('crash'), keys(5)],
-  ['two rules with one message', createKey('twin-b'), `${keys(6)} validations[7]`],
-  ['a messageExpression that fails', createKey('fallback'), keys(8)],
-  ['a second binding', createKey('short', 'other'), rule('keys', 'validations[0]', 'keys-other')],
-  ['a match condition that fails', createKey('condition'), rule('condition', 'matchConditions[1]')],
-  ['a warning', createKey('advice'), rule('advice', 'validations[0]')],
+  ['a static message', configMapError('short'), keysRule(0)],
+  ['a message that starts with another rule’s message', configMapError('long'), keysRule(1)],
+  ['a rule without a message', configMapError('bare'), keysRule(2)],
+  ['a concatenated messageExpression', configMapError('joined'), keysRule(3)],
+  ['a formatted messageExpression', configMapError('format'), keysRule(4)],
+  ['a CEL runtime error', configMapError('crash'), keysRule(5)],
+  ['two rules with one message', configMapError('twin-b'), `${keysRule(6)} validations[7]`],
+  ['a messageExpression that fails', configMapError('fallback'), keysRule(8)],
+  ['a second binding', configMapError('short', 'other'), rule('keys', 'validations[0]', 'keys-other')],
+  ['a match condition that fails', configMapError('condition'), rule('condition', 'matchConditions[1]')],
+  ['a warning', configMapError('advice'), rule('advice', 'validations[0]')],
   ['a missing parameter', () => kubectl('create secret generic s -n other'), 'validating/params-missing'],
   [
     'a mutation’s CEL error',
-    createKey('mutate-error'),
+    configMapError('mutate-error'),
     'mutating/mutate-error mutating/mutate-error mutations[1]',
   ],
   [
     'a mutation’s invalid patch',
-    createKey('mutate-patch'),
+    configMapError('mutate-patch'),
     'mutating/mutate-patch mutating/mutate-patch mutations[1]',
   ],
-  ['kubectl apply of a change', () => kubectl('apply -n rules -f -', configMap('stored', 'joined')), keys(3)],
-  ['server-side apply', () => kubectl('apply --server-side -n rules -f -', configMap('a', 'bare')), keys(2)],
+  [
+    'kubectl apply of a change',
+    () => kubectl('apply -n rules -f -', configMap('stored', 'joined')),
+    keysRule(3),
+  ],
+  [
+    'server-side apply',
+    () => kubectl('apply --server-side -n rules -f -', configMap('a', 'bare')),
+    keysRule(2),
+  ],
   [
     'kubectl apply with three errors',
     () =>
@@ -145,45 +154,53 @@ const cases: readonly (readonly [string, () => Promise<string>, ...string[]])[] 
         configMap('b', 'deny'),
         configMap('c', 'format'),
       ),
-    keys(0),
+    keysRule(0),
     'validating/checks deny.example.com',
-    keys(4),
+    keysRule(4),
   ],
   ['kubectl delete', () => kubectl('delete configmap stored -n rules'), rule('keep', 'validations[0]')],
   ['kubectl exec', () => kubectl('exec -n rules running -- true'), rule('no-exec', 'validations[0]')],
-  ['a webhook denial', createKey('deny'), 'validating/checks deny.example.com'],
-  ['a webhook’s HTTP 500', createKey('error'), 'validating/checks error.example.com'],
-  ['a webhook timeout', createKey('slow'), 'validating/checks slow.example.com'],
-  ['a mutating webhook’s invalid response', createKey('invalid'), 'mutating/changes invalid.example.com'],
-  ['an exceeded quota whose name is not unique', createPod('full'), 'resourcequotas full/compute'],
-  ['a quota that requires requests', createPod('sized'), 'resourcequotas sized/memory'],
-  ['a LimitRange maximum', createPod('limits', { resources: { limits: { cpu: '2' } } }), 'limitranges limits/cpu'],
+  ['a webhook denial', configMapError('deny'), 'validating/checks deny.example.com'],
+  ['a webhook’s HTTP 500', configMapError('error'), 'validating/checks error.example.com'],
+  ['a webhook timeout', configMapError('slow'), 'validating/checks slow.example.com'],
+  [
+    'a mutating webhook’s invalid response',
+    configMapError('invalid'),
+    'mutating/changes invalid.example.com',
+  ],
+  ['an exceeded quota whose name is not unique', podError('full'), 'resourcequotas full/compute'],
+  ['a quota that requires requests', podError('sized'), 'resourcequotas sized/memory'],
+  [
+    'a LimitRange maximum',
+    podError('limits', { resources: { limits: { cpu: '2' } } }),
+    'limitranges limits/cpu',
+  ],
   [
     'a LimitRange minimum',
-    createPod('limits', { resources: { requests: { memory: '1Mi' } } }),
+    podError('limits', { resources: { requests: { memory: '1Mi' } } }),
     'limitranges limits/memory',
   ],
   [
     'a LimitRange ratio',
-    createPod('other', { resources: { requests: { cpu: '100m' }, limits: { cpu: '1' } } }),
+    podError('other', { resources: { requests: { cpu: '100m' }, limits: { cpu: '1' } } }),
     'limitranges other/ratio',
   ],
-  ['a Pod Security denial', createPod('strict'), restricted],
+  ['a Pod Security denial', podError('strict'), restrictedViolations],
   [
     'a Pod Security level shared by two namespaces',
-    createPod('base-b', {}, { hostPID: true }),
+    podError('base-b', {}, { hostPID: true }),
     'namespaces /base-a, host namespaces',
     'namespaces /base-b, host namespaces',
   ],
   [
     'a Pod Security warning',
     () => kubectl('create deployment web -n strict --image=app:1 --dry-run=server'),
-    restricted,
+    restrictedViolations,
   ],
   [
     'a ReplicaSet condition from a policy',
     controllerError('ReplicaSet', 'rules', { image: 'app:latest' }),
-    latest,
+    latestTagRule,
   ],
   [
     'a ReplicaSet condition from a quota',
@@ -195,8 +212,8 @@ const cases: readonly (readonly [string, () => Promise<string>, ...string[]])[] 
     controllerError('StatefulSet', 'rules', { image: 'app' }),
     rule('images', 'validations[0]'),
   ],
-  ['a StatefulSet event from Pod Security', controllerError('StatefulSet', 'strict'), restricted],
-  ['a Job event from a policy', controllerError('Job', 'rules', { image: 'app:latest' }), latest],
+  ['a StatefulSet event from Pod Security', controllerError('StatefulSet', 'strict'), restrictedViolations],
+  ['a Job event from a policy', controllerError('Job', 'rules', { image: 'app:latest' }), latestTagRule],
   [
     'a Job event from a LimitRange',
     controllerError('Job', 'limits', { resources: { limits: { cpu: '2' } } }),
@@ -210,14 +227,14 @@ const cases: readonly (readonly [string, () => Promise<string>, ...string[]])[] 
 ]
 
 beforeAll(async () => {
-  ;({ cluster, product: app } = await startWithCluster())
+  ;({ cluster, app } = await startWithCluster())
   context = (await app.openContext()).id
   expect(await kubectl('create -f -', ...pastedErrorObjects(cluster.webhook))).toBe('')
   // The API server loads policies and webhooks in the background.
   // Mutating policies fail with a 503 until the API server has also loaded the OpenAPI schemas.
   const isRuleError = (text: string): boolean => text !== '' && !text.includes('There can be a delay')
   for (const key of ['advice', 'mutate-patch', 'deny', 'invalid'])
-    await vi.waitUntil(async () => isRuleError(await createKey(key)()), pollOptions)
+    await vi.waitUntil(async () => isRuleError(await configMapError(key)()), pollOptions)
   await vi.waitUntil(
     () =>
       kubectl('run probe -n rules --image=app --dry-run=server').then(text => text.includes('need a tag')),
@@ -239,21 +256,22 @@ afterAll(async () => {
   await cluster?.stop()
 })
 
-for (const [name, produce, ...expected] of cases)
-  it(`finds the cause for ${name}`, async () => expectCauses(await produce(), expected))
+for (const [name, produceError, ...expected] of cases)
+  it(`finds the cause for ${name}`, async () => expectCauses(await produceError(), expected))
 
 describe.skipIf(!canInstallRealistic)('Helm', () => {
-  it('finds the cause of a failed install', async () => expectCauses(await helm('first', 7), [rule('replicas', 'validations[0]')]))
+  it('finds the cause of a failed install', async () =>
+    expectCauses(await helmError('first', 7), [rule('replicas', 'validations[0]')]))
 
   it('finds the cause of a failed upgrade', async () => {
-    expect(await helm('second', 1)).toBe('')
-    await expectCauses(await helm('second', 6), [rule('replicas', 'validations[1]')])
+    expect(await helmError('second', 1)).toBe('')
+    await expectCauses(await helmError('second', 6), [rule('replicas', 'validations[1]')])
   })
 })
 
 it('reports ambiguous rules and namespaces', async () => {
-  expect((await findCauses(await createKey('twin-a')()))[0]?.targets[0]?.detail).toContain('Ambiguous')
-  const error = await createPod('base-b', {}, { hostPID: true })()
+  expect((await findCauses(await configMapError('twin-a')()))[0]?.targets[0]?.detail).toContain('Ambiguous')
+  const error = await podError('base-b', {}, { hostPID: true })()
   expect((await findCauses(error))[0]?.note).toContain('Ambiguous')
   await expectCauses(`$ kubectl create -n base-b -f pod.yaml\n${error}`, [
     'namespaces /base-b, host namespaces',
@@ -261,7 +279,7 @@ it('reports ambiguous rules and namespaces', async () => {
 })
 
 it('distinguishes a missing policy from one that the user cannot list', async () => {
-  const error = await createKey('short')()
+  const error = await configMapError('short')()
   expect(await findCauses(error.replace("'keys'", "'gone'"))).toMatchObject([
     { state: 'missing', targets: [] },
   ])

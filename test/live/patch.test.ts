@@ -68,12 +68,12 @@ const generators: Readonly<Record<Query['kind'], QueryGenerator>> = {
   custom: random => {
     const schema = randomCrdSchema(random)
     const invalidOneIn = random.pick([0, 12, 25])
-    const head = { apiVersion: 'test/v1', kind: 'Thing' }
+    const typeMeta = { apiVersion: 'test/v1', kind: 'Thing' }
     const generated = generateValue(random, schema, 0) as { [name: string]: Value } | null
-    const old = { ...generated, ...head, metadata: { name: 'a' } }
+    const old = { ...generated, ...typeMeta, metadata: { name: 'a' } }
     const document = {
       ...(mutateValue(random, schema, old, invalidOneIn) as object),
-      ...head,
+      ...typeMeta,
       metadata: { name: 'a' },
     }
     return { kind: 'custom', schema, document, ...(random.isOneIn(2) ? { old } : {}) }
@@ -107,17 +107,17 @@ function evaluateCustomResource({ schema, document, old }: Query): Result {
       versions: [{ name: 'v1', schema: { openAPIV3Schema: schema } }],
     },
   }
-  const custom = readCustomKind(crd, 'v1')
-  if (custom === null) throw new Error('could not read the CRD')
-  const pruned = custom.pruneAndDefault(document as never)
-  const before = (old ?? null) as never
-  const checked = custom.validate(pruned.object, before)
-  const rules = custom.validateRules(pruned.object, before)
+  const customKind = readCustomKind(crd, 'v1')
+  if (customKind === null) throw new Error('could not read the CRD')
+  const pruned = customKind.pruneAndDefault(document as never)
+  const oldObject = (old ?? null) as never
+  const validation = customKind.validate(pruned.object, oldObject)
+  const rules = customKind.validateRules(pruned.object, oldObject)
   const isMetadata = ({ field }: { readonly field: string }): boolean => field.startsWith('metadata')
   return {
     document: pruned.object as Value,
     unknown: pruned.problems.filter(({ stage }) => stage === 'strict').map(({ field }) => field),
-    errors: checked.errors.filter(problem => !isMetadata(problem)).map(({ message }) => message),
+    errors: validation.errors.filter(problem => !isMetadata(problem)).map(({ message }) => message),
     rules: rules.errors.map(({ message }) => message),
     warnings: rules.warnings,
   }
@@ -135,11 +135,11 @@ const normalizeMessage = (text: string): string =>
     .replace(/(?<=structs: ).*/, paths => paths.split(', ').sort().join(', '))
     .replace(/(?<=errors:\n)[\s\S]*/, lines => lines.split('\n').sort().join('\n'))
 
-const sorted = (texts: readonly string[] | undefined): readonly string[] =>
+const sortMessages = (texts: readonly string[] | undefined): readonly string[] =>
   (texts ?? []).map(normalizeMessage).sort()
 
 /** Ignores the order of errors, because Go map iteration is random. */
-function differences(expected: Result, actual: Result): readonly string[] {
+function diffResults(expected: Result, actual: Result): readonly string[] {
   const mismatches: string[] = []
   if (normalizeMessage(expected.error ?? '') !== normalizeMessage(actual.error ?? ''))
     mismatches.push(`error: expected ${expected.error}, found ${actual.error}`)
@@ -148,9 +148,9 @@ function differences(expected: Result, actual: Result): readonly string[] {
       `document: expected ${JSON.stringify(expected.document)}, found ${JSON.stringify(actual.document)}`,
     )
   for (const part of ['unknown', 'errors', 'rules', 'warnings'] as const)
-    if (JSON.stringify(sorted(expected[part])) !== JSON.stringify(sorted(actual[part])))
+    if (JSON.stringify(sortMessages(expected[part])) !== JSON.stringify(sortMessages(actual[part])))
       mismatches.push(
-        `${part}: expected ${JSON.stringify(sorted(expected[part]))}\n  found ${JSON.stringify(sorted(actual[part]))}`,
+        `${part}: expected ${JSON.stringify(sortMessages(expected[part]))}\n  found ${JSON.stringify(sortMessages(actual[part]))}`,
       )
   return mismatches
 }
@@ -172,7 +172,7 @@ describe('patches and schemas compared with upstream', () => {
       const oracle = expected[index] ?? {}
       if (!isComparable(oracle)) return []
       total += 1
-      const diffs = differences(oracle, evaluateLocally(query))
+      const diffs = diffResults(oracle, evaluateLocally(query))
       if (diffs.length === 0) matched += 1
       return diffs.length === 0
         ? []

@@ -2,7 +2,7 @@ import { createRandom } from './celRandom.ts'
 
 /** Any JSON value. */
 export type Value = null | boolean | number | string | Value[] | { [name: string]: Value }
-type Members = { [name: string]: Value }
+type ObjectValue = { [name: string]: Value }
 
 /** A seeded source of random choices. */
 export class SeededRandom {
@@ -42,16 +42,16 @@ function randomElement(random: SeededRandom, depth: number): Value {
   return randomValue(random, depth - 1) ?? 'x'
 }
 
-const names = ['a', 'b', 'c', 'a/b', 'x~y', '0', '-1', '-']
+const keyNames = ['a', 'b', 'c', 'a/b', 'x~y', '0', '-1', '-']
 
-export function randomObject(random: SeededRandom, depth = 3): Members {
-  const object: Members = {}
+export function randomObject(random: SeededRandom, depth = 3): ObjectValue {
+  const object: ObjectValue = {}
   for (let remaining = random.below(4); remaining > 0; remaining -= 1)
-    object[random.pick(names)] = randomValue(random, depth - 1)
+    object[random.pick(keyNames)] = randomValue(random, depth - 1)
   return object
 }
 
-const tokens = [
+const pathTokens = [
   'a',
   'b',
   'c',
@@ -73,16 +73,16 @@ const tokens = [
 
 function randomPath(random: SeededRandom): string {
   if (random.isOneIn(20)) return random.pick(['', 'a', 'a/b', '/'])
-  return Array.from({ length: 1 + random.below(3) }, () => `/${random.pick(tokens)}`).join('')
+  return Array.from({ length: 1 + random.below(3) }, () => `/${random.pick(pathTokens)}`).join('')
 }
 
-const kinds = ['add', 'add', 'remove', 'replace', 'replace', 'move', 'copy', 'test', 'test']
+const patchOps = ['add', 'add', 'remove', 'replace', 'replace', 'move', 'copy', 'test', 'test']
 
 /** Generates a JSON patch. Some operations are malformed. */
 export function randomPatch(random: SeededRandom): Value[] {
   return Array.from({ length: 1 + random.below(3) }, () => {
-    const operation: Members = {
-      op: random.isOneIn(40) ? random.pick(['merge', 5, null]) : random.pick(kinds),
+    const operation: ObjectValue = {
+      op: random.isOneIn(40) ? random.pick(['merge', 5, null]) : random.pick(patchOps),
     }
     if (!random.isOneIn(30)) operation.path = random.isOneIn(40) ? 7 : randomPath(random)
     if (!random.isOneIn(6)) operation.from = randomPath(random)
@@ -194,8 +194,8 @@ export const mergeRoot = `${prefix}.Thing`
 export function randomThing(
   random: SeededRandom,
   { invalidOneIn, duplicates }: { invalidOneIn: number; duplicates: boolean },
-): Members {
-  const spec: Members = {}
+): ObjectValue {
+  const spec: ObjectValue = {}
   const generators = Object.entries(thingFields)
   for (let remaining = 1 + random.below(4); remaining > 0; remaining -= 1) {
     const [name, make] = random.pick(generators)
@@ -213,7 +213,7 @@ export function randomThing(
 }
 
 const randomString = (random: SeededRandom): string => random.pick(['a', 'b', 'c', 'd', ''])
-const labels = (random: SeededRandom): Value =>
+const randomLabels = (random: SeededRandom): Value =>
   random.isOneIn(12)
     ? null
     : Object.fromEntries(
@@ -238,19 +238,19 @@ function randomList(
 }
 
 function randomInner(random: SeededRandom, depth: number): Value {
-  const value: Members = { name: random.pick(['a', 'b', 'c']) }
+  const value: ObjectValue = { name: random.pick(['a', 'b', 'c']) }
   if (random.isOneIn(2)) value.image = randomString(random)
   if (random.isOneIn(3)) value.n = random.isOneIn(6) ? null : random.below(3)
-  if (random.isOneIn(4)) value.labels = labels(random)
+  if (random.isOneIn(4)) value.labels = randomLabels(random)
   if (depth > 0 && random.isOneIn(3))
     value.env = randomList(random, () => randomInner(random, depth - 1), nameOf, false)
   return value
 }
 
-const nameOf = (value: Value): string => JSON.stringify((value as Members).name ?? null)
+const nameOf = (value: Value): string => JSON.stringify((value as ObjectValue).name ?? null)
 
 function randomPort(random: SeededRandom): Value {
-  const value: Members = {}
+  const value: ObjectValue = {}
   if (!random.isOneIn(8)) value.port = random.pick([80, 81, 80.5])
   if (random.isOneIn(2)) value.protocol = random.pick(['TCP', 'UDP'])
   if (random.isOneIn(2)) value.name = randomString(random)
@@ -258,7 +258,7 @@ function randomPort(random: SeededRandom): Value {
 }
 
 const portKey = (value: Value): string => {
-  const { port = null, protocol = 'TCP' } = value as Members
+  const { port = null, protocol = 'TCP' } = value as ObjectValue
   return JSON.stringify([port, protocol])
 }
 
@@ -267,10 +267,10 @@ const thingFields: Readonly<Record<string, (random: SeededRandom, duplicates: bo
   text: random => random.pick(['x', 'y', null]),
   flag: random => random.pick([true, false]),
   timestamp: () => '2026-01-02T03:04:05Z',
-  labels,
+  labels: randomLabels,
   inner: random => (random.isOneIn(10) ? {} : randomInner(random, 1)),
   atomic: random => (random.isOneIn(3) ? randomInner(random, 0) : null),
-  selector: random => (random.isOneIn(3) ? { matchLabels: labels(random) } : null),
+  selector: random => (random.isOneIn(3) ? { matchLabels: randomLabels(random) } : null),
   ports: (random, duplicates) => randomList(random, () => randomPort(random), portKey, duplicates),
   items: (random, duplicates) => randomList(random, () => randomInner(random, 1), nameOf, duplicates),
   patched: (random, duplicates) => randomList(random, () => randomInner(random, 0), nameOf, duplicates),

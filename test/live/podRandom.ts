@@ -5,14 +5,45 @@ type Fields = Record<string, unknown>
 const capabilities = ['ALL', 'NET_BIND_SERVICE', 'CHOWN', 'SYS_ADMIN', 'NET_RAW', 'KILL']
 const profiles = ['RuntimeDefault', 'Localhost', 'Unconfined', '']
 const volumeKinds = [
-  'configMap', 'csi', 'downwardAPI', 'emptyDir', 'ephemeral', 'image', 'persistentVolumeClaim',
-  'projected', 'secret', 'hostPath', 'gcePersistentDisk', 'awsElasticBlockStore', 'gitRepo', 'nfs',
-  'iscsi', 'glusterfs', 'rbd', 'flexVolume', 'cinder', 'cephfs', 'flocker', 'fc', 'azureFile',
-  'vsphereVolume', 'quobyte', 'azureDisk', 'photonPersistentDisk', 'portworxVolume', 'scaleIO', 'storageos',
+  'configMap',
+  'csi',
+  'downwardAPI',
+  'emptyDir',
+  'ephemeral',
+  'image',
+  'persistentVolumeClaim',
+  'projected',
+  'secret',
+  'hostPath',
+  'gcePersistentDisk',
+  'awsElasticBlockStore',
+  'gitRepo',
+  'nfs',
+  'iscsi',
+  'glusterfs',
+  'rbd',
+  'flexVolume',
+  'cinder',
+  'cephfs',
+  'flocker',
+  'fc',
+  'azureFile',
+  'vsphereVolume',
+  'quobyte',
+  'azureDisk',
+  'photonPersistentDisk',
+  'portworxVolume',
+  'scaleIO',
+  'storageos',
 ]
 const sysctls = [
-  'kernel.shm_rmid_forced', 'net.ipv4.tcp_syncookies', 'net.ipv4.ip_local_reserved_ports',
-  'net.ipv4.tcp_keepalive_time', 'net.ipv4.tcp_fin_timeout', 'net.ipv4.tcp_rmem', 'kernel.msgmax',
+  'kernel.shm_rmid_forced',
+  'net.ipv4.tcp_syncookies',
+  'net.ipv4.ip_local_reserved_ports',
+  'net.ipv4.tcp_keepalive_time',
+  'net.ipv4.tcp_fin_timeout',
+  'net.ipv4.tcp_rmem',
+  'kernel.msgmax',
 ]
 const quantities = ['0', '1', '100m', '500m', '250m', '2', '64Mi', '1Gi', '128974848', '1500M', '300']
 
@@ -121,8 +152,10 @@ export class PodGenerator {
   #annotations(): Fields {
     const values = ['runtime/default', 'localhost/x', 'unconfined', '', 'docker/default']
     const keys = [
-      'seccomp.security.alpha.kubernetes.io/pod', 'container.seccomp.security.alpha.kubernetes.io/a',
-      'container.apparmor.security.beta.kubernetes.io/a', 'container.apparmor.security.beta.kubernetes.io/b',
+      'seccomp.security.alpha.kubernetes.io/pod',
+      'container.seccomp.security.alpha.kubernetes.io/a',
+      'container.apparmor.security.beta.kubernetes.io/a',
+      'container.apparmor.security.beta.kubernetes.io/b',
     ]
     return Object.fromEntries(this.pickMany(keys, 4).map(key => [key, this.pick(values)]))
   }

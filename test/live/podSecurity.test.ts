@@ -35,7 +35,7 @@ function queryOracle(queries: readonly unknown[]): readonly OracleResult[] {
 }
 
 /** Reports the match rate and asserts that there are no mismatches. */
-function report(id: string, unit: string, mismatches: readonly string[], count: number): void {
+function expectNoMismatches(id: string, unit: string, mismatches: readonly string[], count: number): void {
   reportFigure(id, `${count - mismatches.length}/${count}`, unit, 'all')
   expect(mismatches.slice(0, 5)).toEqual([])
   expect(count).toBeGreaterThanOrEqual(1000)
@@ -54,7 +54,13 @@ const versions = [
   'v1.27',
   'v1.29',
   'v1.31',
-'v1.32', 'v1.33', 'v1.34', 'v1.35', 'v1.36', 'v1.99']
+  'v1.32',
+  'v1.33',
+  'v1.34',
+  'v1.35',
+  'v1.36',
+  'v1.99',
+]
 
 function parseLevel(level: string, version: string): LevelVersion {
   const labels = {
@@ -85,7 +91,7 @@ describe('admission plugins compared with upstream', () => {
       const upstream = results[index]?.detail ?? ''
       return actual === upstream ? [] : [`${level}:${version} ${JSON.stringify(pod)}\n${upstream}\n${actual}`]
     })
-    report('admission.podsecurity.oracle', 'pods', mismatches, queries.length)
+    expectNoMismatches('admission.podsecurity.oracle', 'pods', mismatches, queries.length)
   })
 
   it('parses namespace labels identically', () => {
@@ -115,7 +121,7 @@ describe('admission plugins compared with upstream', () => {
         ? []
         : [`${JSON.stringify(labels)}\n${JSON.stringify(upstream)}\n${JSON.stringify(actual)}`]
     })
-    report('admission.podsecurity.labels', 'namespaces', mismatches, queries.length)
+    expectNoMismatches('admission.podsecurity.labels', 'namespaces', mismatches, queries.length)
   })
 
   it('makes the same RBAC decisions for the same reasons', () => {
@@ -162,7 +168,7 @@ describe('admission plugins compared with upstream', () => {
         ? []
         : [`${JSON.stringify(access)}\n${JSON.stringify(upstream)}\n${JSON.stringify(actual)}`]
     })
-    report('admission.rbac.oracle', 'requests', mismatches, queries.length)
+    expectNoMismatches('admission.rbac.oracle', 'requests', mismatches, queries.length)
   })
 
   it('applies the same LimitRange defaults and denials', () => {
@@ -195,14 +201,14 @@ describe('admission plugins compared with upstream', () => {
       const cluster = createClusterState(['LimitRange', [query.limitRange]])
       const request = createRequest(query.pod as JsonObject)
       let object = request.object
-      let denied = ''
+      let denialMessage = ''
       for (const plugin of plugins) {
         const result = plugin.run(request, object, cluster)
         object = result.object
-        denied = result.denied?.message.replace('pods "p" is forbidden: ', '') ?? ''
+        denialMessage = result.denied?.message.replace('pods "p" is forbidden: ', '') ?? ''
       }
       // The server reports the violations of one limit in random map order.
-      const actual = [sortViolations(denied), extractMutatedFields(object)]
+      const actual = [sortViolations(denialMessage), extractMutatedFields(object)]
       const upstream = [
         sortViolations(results[index]?.detail ?? ''),
         extractMutatedFields(results[index]?.pod as unknown as JsonObject),
@@ -211,12 +217,12 @@ describe('admission plugins compared with upstream', () => {
         ? []
         : [`${JSON.stringify(query)}\n${JSON.stringify(upstream)}\n${JSON.stringify(actual)}`]
     })
-    report('admission.limits.oracle', 'pods', mismatches, queries.length)
+    expectNoMismatches('admission.limits.oracle', 'pods', mismatches, queries.length)
   })
 
   it('charges pods to a quota as the server does', () => {
     const generator = new PodGenerator(44)
-    const tracked = [
+    const quotaResources = [
       'pods',
       'count/pods',
       'cpu',
@@ -224,10 +230,15 @@ describe('admission plugins compared with upstream', () => {
       'limits.cpu',
       'memory',
       'limits.memory',
-    'requests.memory', 'requests.example.com/gpu', 'hugepages-2Mi', 'services', 'requests.ephemeral-storage']
+      'requests.memory',
+      'requests.example.com/gpu',
+      'hugepages-2Mi',
+      'services',
+      'requests.ephemeral-storage',
+    ]
     const scopes = ['Terminating', 'NotTerminating', 'BestEffort', 'NotBestEffort']
     const queries = Array.from({ length: 3000 }, () => {
-      const names = generator.pickMany(tracked, 3)
+      const names = generator.pickMany(quotaResources, 3)
       const used = names.filter(() => generator.chance(0.95))
       return {
         pod: generator.podWithResources(),
@@ -271,7 +282,7 @@ describe('admission plugins compared with upstream', () => {
       const upstream = results[index]?.detail ?? ''
       return actual === upstream ? [] : [`${JSON.stringify(query)}\n${upstream}\n${actual}`]
     })
-    report('admission.quota.oracle', 'pods', mismatches, queries.length)
+    expectNoMismatches('admission.quota.oracle', 'pods', mismatches, queries.length)
   })
 })
 
@@ -288,10 +299,13 @@ function extractMutatedFields(pod: JsonObject | null): unknown {
     readonly metadata: { readonly annotations?: Record<string, string> }
     readonly spec: Record<string, readonly { readonly resources?: Record<string, Record<string, string>> }[]>
   }
-  const sorted = (quantities: Record<string, string> | undefined): unknown =>
+  const sortedEntries = (quantities: Record<string, string> | undefined): unknown =>
     Object.entries(quantities ?? {}).toSorted()
-  const resourcesOf = (list: string): unknown =>
-    (spec[list] ?? []).map(({ resources }) => [sorted(resources?.requests), sorted(resources?.limits)])
+  const resourcesOf = (field: string): unknown =>
+    (spec[field] ?? []).map(({ resources }) => [
+      sortedEntries(resources?.requests),
+      sortedEntries(resources?.limits),
+    ])
   return [
     metadata.annotations?.['kubernetes.io/limit-ranger'] ?? '',
     resourcesOf('containers'),

@@ -29,22 +29,24 @@ const container = {
   image: 'registry.example.com/web:1',
   resources: { requests: { cpu: '1m', memory: '1Mi' }, limits: { memory: '1Mi' } },
 }
-const podSpec = (change: object, spec: object = {}) => ({
-  containers: [{ ...container, ...change }],
+const podSpec = (overrides: object, spec: object = {}) => ({
+  containers: [{ ...container, ...overrides }],
   ...spec,
 })
-const pod = (change: object = {}, spec: object = {}) => ({
+const pod = (overrides: object = {}, spec: object = {}) => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata,
-  spec: podSpec(change, spec),
+  spec: podSpec(overrides, spec),
 })
-const deployment = (change: object = {}, replicas = 2) => ({
-  apiVersion: 'apps/v1', kind: 'Deployment', metadata,
+const deployment = (overrides: object = {}, replicas = 2) => ({
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata,
   spec: {
     replicas,
     selector: { matchLabels: labels },
-    template: { metadata: { labels }, spec: podSpec(change) },
+    template: { metadata: { labels }, spec: podSpec(overrides) },
   },
 })
 const service = (type?: string) => ({
@@ -54,11 +56,15 @@ const service = (type?: string) => ({
   spec: { type, ports: [{ port: 80 }] },
 })
 const ingress = (tls?: object) => ({
-  apiVersion: 'networking.k8s.io/v1', kind: 'Ingress', metadata,
+  apiVersion: 'networking.k8s.io/v1',
+  kind: 'Ingress',
+  metadata,
   spec: { rules: [{ host: 'a.example.com' }], tls },
 })
 const ports = [{ containerPort: 80 }]
-const init = (change: object) => ({ initContainers: [{ ...container, name: 'init', ...change }] })
+const withInitContainer = (overrides: object) => ({
+  initContainers: [{ ...container, name: 'init', ...overrides }],
+})
 const privileged = { securityContext: { privileged: true } }
 
 /** For each template, one compliant object followed by objects that violate the policy. */
@@ -73,14 +79,14 @@ const cases: Readonly<Record<string, readonly [object, ...object[]]>> = {
   'allowed-registries': [
     pod(),
     pod({ image: 'registry.example.com.example.org/web:1' }),
-    pod({}, init({ image: 'web:1' })),
+    pod({}, withInitContainer({ image: 'web:1' })),
   ],
   'require-resources': [deployment(), deployment({ resources: {} })],
   'require-readiness-probe': [
     deployment({ ports, readinessProbe: { tcpSocket: { port: 80 } } }),
     deployment({ ports }),
   ],
-  'disallow-privileged': [pod(), pod(privileged), pod({}, init(privileged))],
+  'disallow-privileged': [pod(), pod(privileged), pod({}, withInitContainer(privileged))],
   'disallow-host-access': [
     pod(),
     pod({}, { hostPID: true }),
@@ -119,25 +125,25 @@ it.each(policyTemplates)(
       .toEqual({ observedGeneration: 1, typeChecking: {} })
 
     const api = app.engine.contexts.get(app.context)
-    const matched = api.discovery
+    const matchedResources = api.discovery
       .get()
       .resources.filter(info => info.group === group && resources.includes(info.resource))
     const kinds = await Promise.all(
-      matched.map(async ({ kind }) => ({ kind, schema: await api.schema(group, 'v1', kind) })),
+      matchedResources.map(async ({ kind }) => ({ kind, schema: await api.schema(group, 'v1', kind) })),
     )
     const setup = { minor: 36, kinds, params: await api.schema('', 'v1', 'ConfigMap') }
     expect(
       getExpressionGroups(await getPolicy()).map(expressions => checkExpressions(expressions, setup)),
     ).toEqual([[]])
 
-    const [good = {}, ...bad] = cases[name] ?? []
-    expect(bad).not.toEqual([])
-    for (const object of bad) {
+    const [validObject = {}, ...invalidObjects] = cases[name] ?? []
+    expect(invalidObjects).not.toEqual([])
+    for (const object of invalidObjects) {
       await expect
         .poll(() => dryRunWarnings(object), { timeout: 30_000 })
         .toContain(`ValidatingAdmissionPolicy '${name}'`)
       expect(await dryRunWarnings(object)).not.toContain('resulted in error')
     }
-    expect(await dryRunWarnings(good)).not.toContain('ValidatingAdmissionPolicy')
+    expect(await dryRunWarnings(validObject)).not.toContain('ValidatingAdmissionPolicy')
   },
 )

@@ -38,7 +38,7 @@ async function waitForDenial(
   await vi.waitUntil(async () => (await dryRun()).stderr.includes(message), { timeout, interval: 250 })
 }
 
-const responsibleOf = ({ responsible }: ClusterProblem) => `${responsible.kind}/${responsible.name}`
+const causeOf = ({ responsible }: ClusterProblem) => `${responsible.kind}/${responsible.name}`
 
 describe('problems and maps on a realistic cluster', () => {
   beforeAll(async () => {
@@ -60,7 +60,7 @@ describe('problems and maps on a realistic cluster', () => {
   })
 
   it('groups the applications, also for a user with one namespace', async () => {
-    const team = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
+    const teamApp = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
     const fetchGroups = async ({ client }: RunningApp, id: string) => {
       const scope = { type: 'namespace', namespace: '' } as const
       const map = await client
@@ -73,20 +73,22 @@ describe('problems and maps on a realistic cluster', () => {
       expect(await fetchGroups(gatehouse, context)).toEqual(
         expect.arrayContaining([...releases, 'Argo CD search healthy', 'Flux Kustomization blog healthy']),
       )
-      const { id } = await team.openContext()
-      expect((await fetchGroups(team, id)).filter(group => !group.startsWith('undefined'))).toEqual(releases)
-      const { problems, unreadable } = await team.client
+      const { id } = await teamApp.openContext()
+      expect((await fetchGroups(teamApp, id)).filter(group => !group.startsWith('undefined'))).toEqual(
+        releases,
+      )
+      const { problems, unreadable } = await teamApp.client
         .open('graph.problems', { context: id, isBackground: false })
         .until(({ complete }) => complete, timeout)
       expect(problems).toEqual([])
       expect(unreadable.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['Pod', 'Node']))
     } finally {
-      await team.stop()
+      await teamApp.stop()
     }
   })
 
   describe('with injected failures', () => {
-    let reported: readonly ClusterProblem[] = []
+    let reportedProblems: readonly ClusterProblem[] = []
 
     beforeAll(async () => {
       const stream = gatehouse.client.open('graph.problems', { context, isBackground: false })
@@ -106,57 +108,57 @@ describe('problems and maps on a realistic cluster', () => {
         // The missing Secret affects two Deployments with 20 Pods each.
         problems[1]?.podCount === 40 &&
         failureCases.every(({ code, responsible }) =>
-          problems.some(item => item.code === code && responsibleOf(item) === responsible),
+          problems.some(item => item.code === code && causeOf(item) === responsible),
         )
       // After a timeout, the tests below show what differs.
       await stream.until(({ problems }) => isSettled(problems), 90_000).catch(() => undefined)
-      reported = stream.value?.problems ?? []
+      reportedProblems = stream.value?.problems ?? []
     }, 300_000)
 
     it.each(failureCases)('reports the cause: $name', ({ code, title, responsible }) => {
-      expect(reported.filter(item => responsibleOf(item) === responsible)).toMatchObject([
+      expect(reportedProblems.filter(item => causeOf(item) === responsible)).toMatchObject([
         { code, title: typeof title === 'string' ? title : expect.stringMatching(title) },
       ])
     })
 
     it('reports only the injected failures and ranks blocked requests first', () => {
-      expect(reported.map(responsibleOf).sort()).toEqual(
+      expect(reportedProblems.map(causeOf).sort()).toEqual(
         failureCases.map(({ responsible }) => responsible).sort(),
       )
-      expect(reported[0]).toMatchObject({ code: 'webhook', blocksRequests: true })
-      expect(reported[1]).toMatchObject({
+      expect(reportedProblems[0]).toMatchObject({ code: 'webhook', blocksRequests: true })
+      expect(reportedProblems[1]).toMatchObject({
         podCount: 40,
         affected: [{ name: 'invoices' }, { name: 'orders' }],
       })
     })
 
     it('links a blocked rollout to the policy in `gatehouse tree`', async () => {
-      const tree = (...args: string[]) =>
+      const runTree = (...args: string[]) =>
         runCli(['tree', ...args, '-n', namespace, '--kubeconfig', cluster.kubeconfig], { home: cluster.dir })
-      const { nodes, edges } = JSON.parse((await tree('deploy/latest', '-o', 'json')).stdout)
+      const { nodes, edges } = JSON.parse((await runTree('deploy/latest', '-o', 'json')).stdout)
       const nodeOf = (id: string) => nodes.find((node: { id: string }) => node.id === id)
-      const blocked = edges.find(({ type }: { type: string }) => type === 'blockedBy')
-      expect(nodeOf(blocked.from)).toMatchObject({
+      const blockedByEdge = edges.find(({ type }: { type: string }) => type === 'blockedBy')
+      expect(nodeOf(blockedByEdge.from)).toMatchObject({
         object: { apiVersion: 'apps/v1', kind: 'ReplicaSet' },
         health: 'degraded',
       })
-      expect(nodeOf(blocked.to).object).toMatchObject({
+      expect(nodeOf(blockedByEdge.to).object).toMatchObject({
         kind: 'ValidatingAdmissionPolicy',
         name: 'no-latest',
       })
 
-      const { stdout, code } = await tree('deployment', 'orders')
+      const { stdout, code } = await runTree('deployment', 'orders')
       expect([code, stdout.split('\n')[0], stdout.match(/Pod\/orders-/g)?.length]).toEqual([
         0,
         'Secret db-password not found',
         20,
       ])
-      expect(await tree('deploy/absent')).toMatchObject({
+      expect(await runTree('deploy/absent')).toMatchObject({
         code: 1,
         stdout: '',
         stderr: expect.stringContaining('not found'),
       })
-      expect(await tree('nonsense/a')).toMatchObject({ code: 2 })
+      expect(await runTree('nonsense/a')).toMatchObject({ code: 2 })
     })
 
     it('drops a problem when it is fixed, and lists it again when it returns', async () => {
@@ -166,15 +168,15 @@ describe('problems and maps on a realistic cluster', () => {
       const { problems } = await stream.until(
         value =>
           value.complete &&
-          value.total < reported.length &&
-          !value.problems.map(responsibleOf).includes('Service/frontend'),
+          value.total < reportedProblems.length &&
+          !value.problems.map(causeOf).includes('Service/frontend'),
         timeout,
       )
-      expect(problems.map(responsibleOf)).not.toContain('Service/frontend')
+      expect(problems.map(causeOf)).not.toContain('Service/frontend')
       await kubectl(['delete', 'service', 'frontend', '-n', namespace])
-      await stream.until(value => value.problems.map(responsibleOf).includes('Service/frontend'), timeout)
+      await stream.until(value => value.problems.map(causeOf).includes('Service/frontend'), timeout)
       await kubectl(['delete', 'deployment', 'blog', '-n', 'blog'])
-      await stream.until(value => value.problems.map(responsibleOf).includes('Service/blog'), timeout)
+      await stream.until(value => value.problems.map(causeOf).includes('Service/blog'), timeout)
     })
   })
 })

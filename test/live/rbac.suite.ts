@@ -32,13 +32,13 @@ it("shows a restricted user's two namespaces and reports the denied verb, resour
   const { client } = app
   await client.call('settings.change', { namespaces: { [entry.id]: ['payments'] } })
 
-  const all = client.open('tables.view', tableViewParams(entry.id, pods))
+  const clusterView = client.open('tables.view', tableViewParams(entry.id, pods))
   // Readable namespaces are probed only after the denial.
-  const denied = await all.until(
+  const deniedFrame = await clusterView.until(
     ({ sources: [source] }) =>
       source?.status.phase === 'denied' && source.status.readableNamespaces.length === 2,
   )
-  const status = denied.sources[0]?.status
+  const status = deniedFrame.sources[0]?.status
   if (status?.phase !== 'denied') throw new Error('Expected the list to be denied')
   expect(`${status.error.message} ${status.error.resource ?? ''}`).toMatch(/list/)
   expect(`${status.error.message} ${status.error.resource ?? ''}`).toMatch(/pods/)
@@ -46,24 +46,24 @@ it("shows a restricted user's two namespaces and reports the denied verb, resour
     /all namespaces|at the cluster scope/i,
   )
   expect([...status.readableNamespaces].sort()).toEqual(['payments', 'shop'])
-  all.close()
+  clusterView.close()
 
-  const both = client.open(
+  const namespacedView = client.open(
     'tables.view',
     tableViewParams(entry.id, pods, { namespaces: ['shop', 'payments'] }),
   )
-  const frame = await both.until(({ total }) => total === 2)
+  const frame = await namespacedView.until(({ total }) => total === 2)
   expect(frame.rows.map(({ namespace, name }) => `${namespace}/${name}`).sort()).toEqual([
     'payments/b',
     'shop/a',
   ])
-  both.close()
+  namespacedView.close()
 
-  const names = await client
+  const namespaceList = await client
     .open('resources.namespaces', { context: entry.id })
     .until(list => list.names.length === 2)
-  expect(names.complete).toBe(false)
-  expect([...names.names].sort()).toEqual(['payments', 'shop'])
+  expect(namespaceList.complete).toBe(false)
+  expect([...namespaceList.names].sort()).toEqual(['payments', 'shop'])
 })
 
 it('picks up a newly granted permission without reconnecting', async () => {

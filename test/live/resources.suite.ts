@@ -27,10 +27,10 @@ const nameOf = ({ group, version, resource }: ResourceInfo): string =>
 
 /** Lists and opens a kind if its verbs allow. Returns an error message, or null on success. */
 async function openKind(info: ResourceInfo): Promise<string | null> {
-  const can = (verb: string): boolean => info.verbs.includes(verb)
-  if (!can('list') && !can('get'))
-    return can('create') ? null : `no supported verb: ${info.verbs}`
-  if (!can('list')) return null
+  const supports = (verb: string): boolean => info.verbs.includes(verb)
+  if (!supports('list') && !supports('get'))
+    return supports('create') ? null : `no supported verb: ${info.verbs}`
+  if (!supports('list')) return null
   const view = app.client.open('tables.view', tableViewParams(context, info))
   try {
     const settledPhases: readonly SourcePhase['phase'][] = [
@@ -49,7 +49,7 @@ async function openKind(info: ResourceInfo): Promise<string | null> {
     if (frame.total > 0 && frame.columns.length === 0) return 'the list has no columns'
     const [key] = frame.keys
     const row = frame.rows.find(candidate => candidate.key === key)
-    return row === undefined || !can('get') ? null : await openObject(info, row.namespace, row.name)
+    return row === undefined || !supports('get') ? null : await openObject(info, row.namespace, row.name)
   } finally {
     view.close()
   }
@@ -83,8 +83,8 @@ it('lists, watches and opens every discovered resource that supports it', async 
 })
 
 it('discovers every resource that kubectl lists', async () => {
-  const served = await cluster.kubectl(['api-resources', '--no-headers', '-o', 'name'])
-  const names = served.stdout.trim().split('\n')
+  const apiResources = await cluster.kubectl(['api-resources', '--no-headers', '-o', 'name'])
+  const names = apiResources.stdout.trim().split('\n')
   const discovered = new Set(
     discovery.resources.map(({ group, resource }) => (group === '' ? resource : `${resource}.${group}`)),
   )

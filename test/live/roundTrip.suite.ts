@@ -14,7 +14,7 @@ import { computeEdits } from '#shared/manifest/edits.ts'
 import { decodeText, encodeText } from '#shared/manifest/encoding.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
 import { findPathRange } from '#shared/manifest/pathRange.ts'
-import { corpusFolder, corpusObjects, rejectedFile } from '../admission/corpus.ts'
+import { corpusFolder, readCorpusObjects, rejectedFile } from '../admission/corpus.ts'
 import { inParallel } from '../admission/writer.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak, sampled } from '../support/soak.ts'
@@ -38,7 +38,7 @@ beforeAll(async () => {
   cluster = sharedCluster()
   app = await startWriteHarness(cluster.kubeconfig)
   const namespaces = new Set(
-    corpusObjects().flatMap(({ object }) => (object as KubeObject).metadata?.namespace ?? []),
+    readCorpusObjects().flatMap(({ object }) => (object as KubeObject).metadata?.namespace ?? []),
   )
   await app.write(
     [...namespaces]
@@ -54,17 +54,19 @@ afterAll(async () => {
 
 describe.skipIf(!hasCorpus)('manifests from public projects', () => {
   it("change by exactly one line when edited, and their dry runs match kubectl's", async () => {
-    const all = readdirSync(corpusFolder, { recursive: true, encoding: 'utf8' })
+    const allFiles = readdirSync(corpusFolder, { recursive: true, encoding: 'utf8' })
       .filter(file => !file.endsWith('.md') && statSync(join(corpusFolder, file)).isFile())
       .sort()
-    const files = [...new Set([...sampled(all, 7), ...all.filter(file => file.endsWith(rejectedFile))])]
-    const outcomes = await inParallel(files, 3, file => roundTrip(file, all.indexOf(file)))
+    const files = [
+      ...new Set([...sampled(allFiles, 7), ...allFiles.filter(file => file.endsWith(rejectedFile))]),
+    ]
+    const outcomes = await inParallel(files, 3, file => roundTrip(file, allFiles.indexOf(file)))
     const failures = outcomes.filter(outcome => outcome !== '')
     reportFigure('roundtrip.files', `${files.length - failures.length}/${files.length}`, 'files', 'all')
     console.log(`${counts.objects} objects; ${counts.rejectedFiles} files are rejected by both`)
     expect(failures).toEqual([])
     expect(counts.rejectedFiles).toBeLessThan(files.length * (isSoak ? 0.5 : 0.75))
-    if (isSoak) expect(counts.objects).toBe(corpusObjects().length)
+    if (isSoak) expect(counts.objects).toBe(readCorpusObjects().length)
     else expect(counts.objects).toBeGreaterThan(files.length / 2)
   })
 })
@@ -72,16 +74,16 @@ describe.skipIf(!hasCorpus)('manifests from public projects', () => {
 /** Returns an error message, or an empty string on success. */
 async function roundTrip(file: string, fileIndex: number): Promise<string> {
   const { text, encoding } = decodeText(readFileSync(join(corpusFolder, file)))
-  const saved = withOneLineChanged(text, fileIndex)
-  const changed = countChangedLines(text, saved)
-  if (parseManifest(text).problems.every(({ severity }) => severity !== 'error') && changed !== 1)
-    return `${file}: ${changed} lines differ`
+  const editedText = withOneLineChanged(text, fileIndex)
+  const changedLineCount = countChangedLines(text, editedText)
+  if (parseManifest(text).problems.every(({ severity }) => severity !== 'error') && changedLineCount !== 1)
+    return `${file}: ${changedLineCount} lines differ`
   const path = join(folder, `${fileIndex}.yaml`)
-  writeFileSync(path, encodeText(saved, encoding))
-  writeFileSync(`${path}.kubectl`, encodeText(withoutManagedFields(saved), encoding))
+  writeFileSync(path, encodeText(editedText, encoding))
+  writeFileSync(`${path}.kubectl`, encodeText(withoutManagedFields(editedText), encoding))
   const [{ objects, errors, count }, expected] = await Promise.all([
     dryRunFile(path),
-    kubectl(`${path}.kubectl`),
+    kubectlDryRun(`${path}.kubectl`),
   ])
   counts.objects += count
   if (errors.length > 0) counts.rejectedFiles++
@@ -102,7 +104,7 @@ async function roundTrip(file: string, fileIndex: number): Promise<string> {
 function withoutManagedFields(text: string): string {
   const object = parseManifest(text).documents[0]?.object
   if (object?.metadata?.managedFields === undefined) return text
-  const { managedFields: _owners, ...metadata } = object.metadata
+  const { managedFields: _managedFields, ...metadata } = object.metadata
   return applyEdits(text, computeEdits(text, 0, { ...object, metadata }))
 }
 
@@ -125,8 +127,8 @@ function withOneLineChanged(text: string, fileIndex: number): string {
   const after = structuredClone(first.object) as unknown as Record<string, unknown>
   let parent: Record<string | number, unknown> = after
   for (const step of leaf.path.slice(0, -1)) parent = parent[step] as Record<string | number, unknown>
-  const last = leaf.path.at(-1) ?? ''
-  parent[last] = alterValue(parent[last])
+  const lastKey = leaf.path.at(-1) ?? ''
+  parent[lastKey] = alterValue(parent[lastKey])
   return applyEdits(text, computeEdits(text, 0, after))
 }
 
@@ -155,8 +157,10 @@ function alterValue(value: unknown): unknown {
 
 function countChangedLines(before: string, after: string): number {
   const lines = after.split('\n')
-  const old = before.split('\n')
-  return lines.length === old.length ? lines.filter((line, index) => line !== old[index]).length : -1
+  const oldLines = before.split('\n')
+  return lines.length === oldLines.length
+    ? lines.filter((line, index) => line !== oldLines[index]).length
+    : -1
 }
 
 /** Plans the file with Gatehouse. Each of the `errors` should also appear in kubectl's output. */
@@ -186,20 +190,25 @@ interface KubectlRun {
   readonly failure: string
 }
 
-async function kubectl(file: string): Promise<KubectlRun> {
+async function kubectlDryRun(file: string): Promise<KubectlRun> {
   const flags = ['--server-side', '--dry-run=server', '--field-manager=gatehouse', '-o', 'json']
   const { code, stdout, stderr } = await cluster.kubectl(['apply', ...flags, '-f', file])
   const failure = code === 0 ? '' : oneLine(stderr)
   if (stdout.trim() === '') return { objects: [], failure }
-  const printed = JSON.parse(stdout) as KubeObject & { readonly items?: readonly KubeObject[] }
-  return { objects: printed.kind === 'List' ? (printed.items ?? []) : [printed], failure }
+  const output = JSON.parse(stdout) as KubeObject & { readonly items?: readonly KubeObject[] }
+  return { objects: output.kind === 'List' ? (output.items ?? []) : [output], failure }
 }
 
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim()
 
 /** Removes managedFields and the fields that differ between dry runs. */
 function normalize(object: KubeObject): unknown {
-  const { uid: _uid, creationTimestamp: _at, managedFields: _fields, ...metadata } = object.metadata
+  const {
+    uid: _uid,
+    creationTimestamp: _creationTimestamp,
+    managedFields: _managedFields,
+    ...metadata
+  } = object.metadata
   return sortKeys({ ...object, metadata })
 }
 

@@ -46,10 +46,10 @@ export async function startGatehouse(options: AppOptions): Promise<RunningApp> {
 
 export async function startWithCluster(
   options: ClusterOptions = {},
-): Promise<{ cluster: Cluster; product: RunningApp }> {
+): Promise<{ cluster: Cluster; app: RunningApp }> {
   const cluster = await startCluster(options)
   try {
-    return { cluster, product: await startGatehouse({ kubeconfig: cluster.kubeconfig }) }
+    return { cluster, app: await startGatehouse({ kubeconfig: cluster.kubeconfig }) }
   } catch (error) {
     await cluster.stop()
     throw error

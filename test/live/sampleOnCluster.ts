@@ -27,7 +27,7 @@ const controllerManagedKinds = new Set([
 ])
 
 /** Copies the sample cluster to a real server with webhooks disabled, and adds Pods in unusual states. */
-export async function loadSample(target: Cluster): Promise<void> {
+export async function loadSample(cluster: Cluster): Promise<void> {
   const objects = sampleObjects(Date.now()).filter(({ kind, metadata }) => {
     if (kind === 'Namespace') return !metadata.name.startsWith('kube-') && metadata.name !== 'default'
     // This binding blocks one of the sample's rollouts, and all of them must finish here.
@@ -38,10 +38,10 @@ export async function loadSample(target: Cluster): Promise<void> {
   })
   const isPrerequisite = ({ kind }: KubeObject): boolean =>
     ['Namespace', 'CustomResourceDefinition', 'PriorityClass', 'ServiceAccount'].includes(kind)
-  const isHook = ({ kind }: KubeObject): boolean => kind.endsWith('WebhookConfiguration')
+  const isWebhookConfiguration = ({ kind }: KubeObject): boolean => kind.endsWith('WebhookConfiguration')
   // The sample's webhooks have no backend, so make them match nothing. Only their count is compared.
   const disableWebhooks = (object: KubeObject): KubeObject =>
-    isHook(object)
+    isWebhookConfiguration(object)
       ? {
           ...object,
           webhooks: (object.webhooks as readonly object[]).map(hook => ({
@@ -54,23 +54,23 @@ export async function loadSample(target: Cluster): Promise<void> {
           })),
         }
       : object
-  await createAll(target, objects.filter(isPrerequisite).map(stripServerFields))
+  await createAll(cluster, objects.filter(isPrerequisite).map(stripServerFields))
   // Custom resources, and policies that use them as params, need their CRD in discovery.
   const crds = objects.filter(({ kind }) => kind === 'CustomResourceDefinition')
   await eventually('discovery lists the CRDs', async () => {
-    const names = (await target.kubectl(['api-resources', '-o', 'name'])).stdout.split('\n')
+    const names = (await cluster.kubectl(['api-resources', '-o', 'name'])).stdout.split('\n')
     return crds.every(({ metadata }) => names.includes(metadata.name))
   })
   const remaining = objects.filter(object => !isPrerequisite(object))
-  await createAll(target, remaining.map(disableWebhooks).map(stripServerFields))
+  await createAll(cluster, remaining.map(disableWebhooks).map(stripServerFields))
   // Pods are rejected until their ServiceAccount exists.
-  await target.kubectl(['wait', '--for=create', 'serviceaccount/default', '-n', 'default', '--timeout=20s'])
+  await cluster.kubectl(['wait', '--for=create', 'serviceaccount/default', '-n', 'default', '--timeout=20s'])
   await createAll(
-    target,
+    cluster,
     statusPods.map(({ pod }) => pod),
   )
   for (const { pod, status } of statusPods)
-    await target.kubectl([
+    await cluster.kubectl([
       'patch',
       'pod',
       '-n',
@@ -81,12 +81,12 @@ export async function loadSample(target: Cluster): Promise<void> {
       '-p',
       JSON.stringify({ status }),
     ])
-  await target.kubectl(['wait', '--for=condition=Available', 'deployment', '--all', '-A', '--timeout=20s'])
+  await cluster.kubectl(['wait', '--for=condition=Available', 'deployment', '--all', '-A', '--timeout=20s'])
 }
 
-async function createAll(target: Cluster, items: readonly object[]): Promise<void> {
+async function createAll(cluster: Cluster, items: readonly object[]): Promise<void> {
   const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items })
-  await target.kubectl(['create', '-f', '-'], { input })
+  await cluster.kubectl(['create', '-f', '-'], { input })
 }
 
 /** These Pods are never scheduled, so they keep the status that is set here. */

@@ -13,7 +13,7 @@ export interface Step {
   /** A string is sent without JSON encoding. */
   readonly body?: unknown
   /** Builds the body from the last successful response. */
-  readonly buildBody?: (last: ApiObject) => unknown
+  readonly buildBody?: (previous: ApiObject) => unknown
   /** The Content-Type header. Defaults to JSON. */
   readonly type?: string
   /** Retry until the response has this status code. */
@@ -54,9 +54,15 @@ const deployment = (name: string) => ({
   metadata: { name },
   spec: { replicas: 0, selector: { matchLabels: { app: 'x' } }, template: template('i:1') },
 })
-const ownedBy = (last: ApiObject, overrides: object = {}) => ({
+const ownedBy = (previous: ApiObject, overrides: object = {}) => ({
   ownerReferences: [
-    { apiVersion: 'v1', kind: 'ConfigMap', name: last.metadata.name, uid: last.metadata.uid, ...overrides },
+    {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      name: previous.metadata.name,
+      uid: previous.metadata.uid,
+      ...overrides,
+    },
   ],
 })
 const lamps = '/apis/light.example/v1/namespaces/writes/lamps'
@@ -71,11 +77,14 @@ const lampCrd = {
   kind: 'CustomResourceDefinition',
   metadata: { name: 'lamps.light.example' },
   spec: {
-    group: 'light.example', scope: 'Namespaced',
+    group: 'light.example',
+    scope: 'Namespaced',
     names: { kind: 'Lamp', listKind: 'LampList', plural: 'lamps', singular: 'lamp' },
     versions: [
       {
-        name: 'v1', served: true, storage: true,
+        name: 'v1',
+        served: true,
+        storage: true,
         schema: {
           openAPIV3Schema: {
             type: 'object',
@@ -161,7 +170,11 @@ export const sequences: readonly Sequence[] = [
     steps: [
       { method: 'POST', path: configMaps, body: configMap('raced') },
       { method: 'PUT', path: `${configMaps}/raced`, body: configMap('raced', { resourceVersion: '1' }) },
-      { method: 'PUT', path: `${configMaps}/raced`, buildBody: last => ({ ...last, data: { a: 'updated' } }) },
+      {
+        method: 'PUT',
+        path: `${configMaps}/raced`,
+        buildBody: previous => ({ ...previous, data: { a: 'updated' } }),
+      },
       { method: 'POST', path: configMaps, body: configMap('versioned', { resourceVersion: '1' }) },
       { method: 'POST', path: configMaps, body: configMap('raced') },
     ],
@@ -199,7 +212,11 @@ export const sequences: readonly Sequence[] = [
     name: 'background deletion',
     steps: [
       { method: 'POST', path: configMaps, body: configMap('background') },
-      { method: 'POST', path: configMaps, buildBody: last => configMap('background-child', ownedBy(last)) },
+      {
+        method: 'POST',
+        path: configMaps,
+        buildBody: previous => configMap('background-child', ownedBy(previous)),
+      },
       { method: 'DELETE', path: `${configMaps}/background` },
       { method: 'GET', path: `${configMaps}/background-child`, untilStatus: 404 },
     ],
@@ -208,7 +225,7 @@ export const sequences: readonly Sequence[] = [
     name: 'orphan deletion',
     steps: [
       { method: 'POST', path: configMaps, body: configMap('owner') },
-      { method: 'POST', path: configMaps, buildBody: last => configMap('orphan', ownedBy(last)) },
+      { method: 'POST', path: configMaps, buildBody: previous => configMap('orphan', ownedBy(previous)) },
       { method: 'DELETE', path: `${configMaps}/owner`, body: { propagationPolicy: 'Orphan' } },
       { method: 'GET', path: `${configMaps}/owner`, untilStatus: 404 },
       { method: 'GET', path: `${configMaps}/orphan` },
@@ -221,8 +238,11 @@ export const sequences: readonly Sequence[] = [
       {
         method: 'POST',
         path: configMaps,
-        buildBody: last =>
-          configMap('foreground-child', { ...ownedBy(last, { blockOwnerDeletion: true }), ...withFinalizer }),
+        buildBody: previous =>
+          configMap('foreground-child', {
+            ...ownedBy(previous, { blockOwnerDeletion: true }),
+            ...withFinalizer,
+          }),
       },
       { method: 'DELETE', path: `${configMaps}/foreground`, body: { propagationPolicy: 'Foreground' } },
       { method: 'GET', path: `${configMaps}/foreground-child`, untilContains: '"deletionTimestamp"' },
@@ -291,7 +311,11 @@ export const sequences: readonly Sequence[] = [
   {
     name: 'namespace deletion blocked by a finalizer',
     steps: [
-      { method: 'POST', path: '/api/v1/namespaces?fieldManager=one', body: { metadata: { name: 'temporary' } } },
+      {
+        method: 'POST',
+        path: '/api/v1/namespaces?fieldManager=one',
+        body: { metadata: { name: 'temporary' } },
+      },
       { method: 'GET', path: '/api/v1/namespaces/temporary/serviceaccounts/default', untilStatus: 200 },
       { method: 'GET', path: '/api/v1/namespaces/temporary/configmaps/kube-root-ca.crt', untilStatus: 200 },
       {

@@ -99,12 +99,19 @@ function createSender(
 
 /** Fields that differ between runs. They are replaced with null, so only their presence is compared. */
 const volatileFields = new Set([
-  'uid', 'resourceVersion', 'creationTimestamp', 'deletionTimestamp', 'time', 'lastTransitionTime',
-  'batch.kubernetes.io/controller-uid', 'controller-uid', 'clusterIP',
+  'uid',
+  'resourceVersion',
+  'creationTimestamp',
+  'deletionTimestamp',
+  'time',
+  'lastTransitionTime',
+  'batch.kubernetes.io/controller-uid',
+  'controller-uid',
+  'clusterIP',
 ])
 
 /** Ignored field managers, because the simulated controllers do not own fields. */
-const controllers = new Set(['kube-controller-manager', 'kube-apiserver', 'cluster'])
+const ignoredManagers = new Set(['kube-controller-manager', 'kube-apiserver', 'cluster'])
 
 /**
  * Sorts managedFields by manager, because the server orders them by timestamp, which depends on timing. Other
@@ -119,7 +126,7 @@ function byManager(a: unknown, b: unknown): number {
 function normalize(value: unknown, uids: ReadonlySet<string>): unknown {
   if (Array.isArray(value))
     return value
-      .filter(item => !controllers.has(item?.manager))
+      .filter(item => !ignoredManagers.has(item?.manager))
       .map(item => normalize(item, uids))
       .sort(byManager)
   if (typeof value === 'string') {
@@ -142,23 +149,25 @@ const uidOf = (body: unknown): string =>
   ((body as { readonly metadata?: { readonly uid?: string } } | null)?.metadata?.uid ?? '') as string
 
 /** Runs a sequence and returns the normalized responses. */
-async function run(send: Send, { steps }: Sequence): Promise<readonly unknown[]> {
+async function runSequence(send: Send, { steps }: Sequence): Promise<readonly unknown[]> {
   const uids = new Set<string>()
   const results: unknown[] = []
-  let last: unknown = null
+  let lastBody: unknown = null
   for (const step of steps) {
     const body =
-      step.buildBody === undefined ? step.body : step.buildBody(last as Parameters<typeof step.buildBody>[0])
+      step.buildBody === undefined
+        ? step.body
+        : step.buildBody(lastBody as Parameters<typeof step.buildBody>[0])
     const { untilStatus, untilContains = '' } = step
     const isDone = ({ status, body: responseBody }: ApiResponse): boolean =>
       (untilStatus === undefined || status === untilStatus) &&
       JSON.stringify(responseBody).includes(untilContains)
     let response = await send({ ...step, body }, step.path)
-    for (const end = Date.now() + 60_000; !isDone(response) && Date.now() < end; ) {
+    for (const deadline = Date.now() + 60_000; !isDone(response) && Date.now() < deadline; ) {
       await new Promise(resolve => setTimeout(resolve, 100))
       response = await send({ ...step, body }, step.path)
     }
-    if (response.status < 300) last = response.body
+    if (response.status < 300) lastBody = response.body
     if (uidOf(response.body) !== '') uids.add(uidOf(response.body))
     // For objects that controllers create, compare only their existence.
     const isFound = untilStatus !== undefined && response.status < 300
@@ -171,13 +180,16 @@ async function run(send: Send, { steps }: Sequence): Promise<readonly unknown[]>
   return results
 }
 
-let passed = 0
+let passedCount = 0
 it.each(sequences)('matches the real server: $name', async sequence => {
-  const [expected, actual] = [await run(sendToReal, sequence), await run(sendToMemory, sequence)]
+  const [expected, actual] = [
+    await runSequence(sendToReal, sequence),
+    await runSequence(sendToMemory, sequence),
+  ]
   expect(actual).toEqual(expected)
-  passed++
+  passedCount++
 })
 
 afterAll(() => {
-  console.log(`figure sample-writes ${passed}/${sequences.length} sequences must all`)
+  console.log(`figure sample-writes ${passedCount}/${sequences.length} sequences must all`)
 })

@@ -14,14 +14,14 @@ let cluster: Cluster
 let app: RunningApp
 let home: string
 let kubeconfig: string
-let connections = 0
+let connectionCount = 0
 /** The API server of the context `unopened`. */
 const unopenedServer = createServer(socket => {
-  connections++
+  connectionCount++
   socket.destroy()
 })
 
-const objects = `
+const manifests = `
 apiVersion: v1
 kind: Namespace
 metadata: {name: shop}
@@ -57,7 +57,7 @@ spec:
 
 beforeAll(async () => {
   cluster = await startCluster()
-  await cluster.apply(objects)
+  await cluster.apply(manifests)
   await cluster.seed({ count: 2600, namespaces: ['seed'] })
   await cluster.apply(
     'apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: a-needle, labels: {app: needle}}',
@@ -146,12 +146,12 @@ it('searches all open contexts, falls back to readable namespaces and reports sk
     'admin ConfigMap needle-settings',
   ])
   expect(new Set(results.skipped.map(({ context }) => context))).toEqual(new Set([team.id]))
-  const skipped = (name: string) => results.skipped.find(({ resource }) => resource === name)
-  expect(skipped('configmaps')).toMatchObject({
+  const findSkipped = (name: string) => results.skipped.find(({ resource }) => resource === name)
+  expect(findSkipped('configmaps')).toMatchObject({
     code: 'partial',
     reason: expect.stringContaining('only in shop'),
   })
-  expect(skipped('secrets')).toMatchObject({
+  expect(findSkipped('secrets')).toMatchObject({
     code: 'forbidden',
     reason: expect.stringContaining('cannot list'),
   })
@@ -160,10 +160,10 @@ it('searches all open contexts, falls back to readable namespaces and reports sk
 })
 
 it('never contacts a context that is not open', async () => {
-  const unopened = app.contexts.find(({ name }) => name === 'unopened')?.id ?? ''
-  expect((await search('needle', unopened)).total).toBe(4)
+  const unopenedId = app.contexts.find(({ name }) => name === 'unopened')?.id ?? ''
+  expect((await search('needle', unopenedId)).total).toBe(4)
   expect((await cli('needle')).code).toBe(0)
-  expect(connections).toBe(0)
+  expect(connectionCount).toBe(0)
 })
 
 it('prints the same Pods as kubectl for a selector, across several pages', async () => {
@@ -199,7 +199,7 @@ it('prints several contexts as text and JSON', async () => {
 })
 
 it('searches a snapshot', async () => {
-  await writeFile(join(home, 'objects.yaml'), objects)
+  await writeFile(join(home, 'objects.yaml'), manifests)
   const { stdout, code } = await cli('app=needle', '--snapshot', join(home, 'objects.yaml'), '-o', 'json')
   expect(code).toBe(0)
   expect(JSON.parse(stdout).items).toMatchObject([{ object: { name: 'needle-settings' } }])

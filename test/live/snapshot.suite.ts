@@ -14,7 +14,7 @@ import { dryRunCases, normalizeResponse, type RawResponse, type WriteRequest } f
 import { loadSample } from './sampleOnCluster.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
-type Query = (path: string, accept?: string, post?: object) => Promise<RawResponse>
+type Query = (path: string, accept?: string, body?: object) => Promise<RawResponse>
 type Send = (write: WriteRequest) => Promise<RawResponse>
 
 const tableAccept = 'application/json;as=Table;v=v1;g=meta.k8s.io'
@@ -42,8 +42,8 @@ const copiedVersions = new Map<string, string>()
 beforeAll(async () => {
   cluster = sharedCluster()
   const connection = await connect(cluster)
-  queryReal = (path, accept = 'application/json', post) =>
-    request(connection.open, path, { ...connection.headers, accept }, post)
+  queryReal = (path, accept = 'application/json', body) =>
+    request(connection.open, path, { ...connection.headers, accept }, body)
   sendReal = write => send(connection.open, write, connection.headers)
   await loadSample(cluster)
   const socketPath = join(tmpdir(), `gatehouse-compare-${process.pid}.sock`)
@@ -53,9 +53,9 @@ beforeAll(async () => {
   server = createSnapshotServer(store, { user, dryRuns: { webhooks: new Map() } })
   await server.listen(socketPath)
   const open: OpenRequest = options => httpRequest({ socketPath, ...options })
-  querySnapshot = (path, accept = 'application/json', post) => request(open, path, { accept }, post)
+  querySnapshot = (path, accept = 'application/json', body) => request(open, path, { accept }, body)
   sendSnapshot = write => send(open, write, {})
-  await copy(store)
+  await copyObjects(store)
 })
 afterAll(async () => {
   await server?.close()
@@ -98,14 +98,14 @@ function request(
   open: OpenRequest,
   path: string,
   headers: Record<string, string>,
-  post?: object,
+  body?: object,
 ): Promise<RawResponse> {
-  const method = post === undefined ? 'GET' : 'POST'
-  const allHeaders = post === undefined ? headers : { ...headers, 'content-type': 'application/json' }
+  const method = body === undefined ? 'GET' : 'POST'
+  const allHeaders = body === undefined ? headers : { ...headers, 'content-type': 'application/json' }
   return exchange(
     open,
     { path, method, headers: allHeaders },
-    post === undefined ? undefined : JSON.stringify(post),
+    body === undefined ? undefined : JSON.stringify(body),
   )
 }
 
@@ -125,7 +125,7 @@ function exchange(open: OpenRequest, options: Options, body: string | undefined)
   })
 }
 
-const json = <T>({ text }: RawResponse): T => JSON.parse(text) as T
+const parseBody = <T>({ text }: RawResponse): T => JSON.parse(text) as T
 
 interface List {
   readonly kind: string
@@ -134,7 +134,7 @@ interface List {
 }
 
 /** Copies all objects of the kinds that the in-memory server serves, starting with CRDs. */
-async function copy(store: SnapshotStore): Promise<void> {
+async function copyObjects(store: SnapshotStore): Promise<void> {
   const crds: Kind = {
     root: '/apis/apiextensions.k8s.io/v1',
     group: 'apiextensions.k8s.io',
@@ -142,8 +142,8 @@ async function copy(store: SnapshotStore): Promise<void> {
   }
   await copyKind(store, crds)
   const groups = [
-    ...json<Discovery>(await querySnapshot('/api', discoveryAccept)).items,
-    ...json<Discovery>(await querySnapshot('/apis', discoveryAccept)).items,
+    ...parseBody<Discovery>(await querySnapshot('/api', discoveryAccept)).items,
+    ...parseBody<Discovery>(await querySnapshot('/apis', discoveryAccept)).items,
   ]
   comparedKinds = groups.flatMap(({ metadata: { name = '' }, versions }) =>
     versions.flatMap(({ version, resources }) =>
@@ -160,7 +160,7 @@ async function copy(store: SnapshotStore): Promise<void> {
 }
 
 async function copyKind(store: SnapshotStore, { root, group, resource }: Kind): Promise<void> {
-  const { kind, apiVersion, items } = json<List>(await queryReal(`${root}/${resource}`))
+  const { kind, apiVersion, items } = parseBody<List>(await queryReal(`${root}/${resource}`))
   for (const item of items) {
     const { namespace = '', name, resourceVersion = '' } = item.metadata
     copiedVersions.set(`${root}/${resource}/${namespace}/${name}`, resourceVersion)
@@ -190,12 +190,12 @@ interface Table {
   readonly rows: readonly TableRow[] | null
 }
 
-const duration = /^(\d+[ydhms]){1,2}$/
+const durationPattern = /^(\d+[ydhms]){1,2}$/
 /** Masks ages, because the two servers compute them at different times. */
 const withoutAges = (cell: unknown): unknown =>
   typeof cell !== 'string'
     ? cell
-    : duration.test(cell)
+    : durationPattern.test(cell)
       ? 'AGE'
       : cell.replace(/\((\d+[ydhms]){1,2} ago\)/, '(AGE ago)')
 
@@ -210,49 +210,53 @@ const rowsByName = ({ rows }: Table) =>
 it('returns the same table columns and cells as the real server for every kind', async () => {
   const mismatches: object[] = []
   let rowCount = 0
-  let kinds = 0
+  let kindCount = 0
   for (const { root, resource } of comparedKinds) {
-    const expected = json<Table>(await queryReal(`${root}/${resource}`, tableAccept))
-    const actual = json<Table>(await querySnapshot(`${root}/${resource}`, tableAccept))
+    const expected = parseBody<Table>(await queryReal(`${root}/${resource}`, tableAccept))
+    const actual = parseBody<Table>(await querySnapshot(`${root}/${resource}`, tableAccept))
     expect(actual.columnDefinitions, resource).toEqual(expected.columnDefinitions)
     if ((actual.rows ?? []).length === (expected.rows ?? []).length)
       expect(actual.rows === null, `${resource}: null for no rows`).toBe(expected.rows === null)
     const expectedRows = rowsByName(expected)
     for (const [name, row] of rowsByName(actual)) {
-      const other = expectedRows.get(name)
+      const expectedRow = expectedRows.get(name)
       // Skip objects that changed on the real cluster after they were copied.
-      if (other === undefined || other.version !== copiedVersions.get(`${root}/${resource}/${name}`)) continue
       if (
-        JSON.stringify(row.cells) !== JSON.stringify(other.cells) ||
-        JSON.stringify(row.conditions) !== JSON.stringify(other.conditions)
+        expectedRow === undefined ||
+        expectedRow.version !== copiedVersions.get(`${root}/${resource}/${name}`)
+      )
+        continue
+      if (
+        JSON.stringify(row.cells) !== JSON.stringify(expectedRow.cells) ||
+        JSON.stringify(row.conditions) !== JSON.stringify(expectedRow.conditions)
       )
         mismatches.push({
           resource,
           name,
           ours: [row.cells, row.conditions],
-          theirs: [other.cells, other.conditions],
+          theirs: [expectedRow.cells, expectedRow.conditions],
         })
       rowCount++
     }
-    if ((actual.rows ?? []).length > 0) kinds++
+    if ((actual.rows ?? []).length > 0) kindCount++
   }
-  console.log(`compared ${rowCount} rows of ${kinds} kinds`)
+  console.log(`compared ${rowCount} rows of ${kindCount} kinds`)
   expect(mismatches).toEqual([])
-  expect(kinds).toBeGreaterThan(25)
+  expect(kindCount).toBeGreaterThan(25)
   expect(rowCount).toBeGreaterThan(100)
 })
 
 describe('discovery', () => {
   it('describes each group-version as the real server does', async () => {
     for (const root of new Set(comparedKinds.map(kind => kind.root))) {
-      const expected = json<{ readonly resources: readonly object[] }>(await queryReal(root))
-      const actual = json<{ readonly resources: readonly object[] }>(await querySnapshot(root))
+      const expected = parseBody<{ readonly resources: readonly object[] }>(await queryReal(root))
+      const actual = parseBody<{ readonly resources: readonly object[] }>(await querySnapshot(root))
       const withoutHash = expected.resources.map(resource => ({ ...resource, storageVersionHash: undefined }))
-      const byName = (list: readonly object[]) =>
+      const sortByJson = (list: readonly object[]) =>
         [...list].sort((a, b) => JSON.stringify(a).localeCompare(JSON.stringify(b)))
-      expect({ ...actual, resources: byName(actual.resources) }, root).toEqual({
+      expect({ ...actual, resources: sortByJson(actual.resources) }, root).toEqual({
         ...expected,
-        resources: byName(withoutHash.map(entry => JSON.parse(JSON.stringify(entry)) as object)),
+        resources: sortByJson(withoutHash.map(entry => JSON.parse(JSON.stringify(entry)) as object)),
       })
     }
   })
@@ -314,7 +318,7 @@ it.concurrent.each([
   ],
   ['a table, without sendInitialEvents', tableAccept, 'watch=1&timeoutSeconds=1'],
 ])('a watch of %s sends the same events as the real server', async (_, accept, query) => {
-  const lines = async (request: Query, path: string) => {
+  const readEvents = async (request: Query, path: string) => {
     const response = await request(`${path}?${query}`, accept)
     // Ignore bookmarks after the initial events, because their timing is arbitrary.
     const isLate = ({ type, annotations }: ReturnType<typeof summarizeEvents>[number]): boolean =>
@@ -322,7 +326,7 @@ it.concurrent.each([
     return response.text === '' ? [] : summarizeEvents(response).filter(line => !isLate(line))
   }
   // Initial events are unordered, and only the first one has the column definitions.
-  const sorted = (list: ReturnType<typeof summarizeEvents>) =>
+  const sortEvents = (list: ReturnType<typeof summarizeEvents>) =>
     list.map(({ columns: _, ...line }) => JSON.stringify(line)).sort()
   const paths = [
     '/api/v1/namespaces/shop/services',
@@ -330,10 +334,10 @@ it.concurrent.each([
     '/api/v1/namespaces/kube-public/pods',
   ]
   const pairs = paths.map(
-    async path => [path, await lines(querySnapshot, path), await lines(queryReal, path)] as const,
+    async path => [path, await readEvents(querySnapshot, path), await readEvents(queryReal, path)] as const,
   )
   for (const [path, actual, expected] of await Promise.all(pairs)) {
-    expect(sorted(actual), path).toEqual(sorted(expected))
+    expect(sortEvents(actual), path).toEqual(sortEvents(expected))
     expect(actual.map(({ columns }) => columns)).toEqual(expected.map(({ columns }) => columns))
   }
 })
@@ -371,7 +375,7 @@ it.each([
   const actual = await querySnapshot(path, accept)
   const expected = await queryReal(path, accept)
   expect(actual.status).toBe(expected.status)
-  expect(pick(json<Status>(actual))).toEqual(pick(json<Status>(expected)))
+  expect(pick(parseBody<Status>(actual))).toEqual(pick(parseBody<Status>(expected)))
 })
 
 it.each(['/apis/unknown.example/v1/things', '/unknown', '/apis/unknown.example'])(
@@ -385,14 +389,14 @@ it.each(['/apis/unknown.example/v1/things', '/unknown', '/apis/unknown.example']
 it('paginates with the same page sizes and remaining counts', async () => {
   for (const query of ['limit=2', 'limit=2&labelSelector=team', 'limit=100']) {
     const path = `/api/v1/namespaces/shop/services?${query}`
-    const counts = async (request: Query) => {
-      const list = json<{
+    const fetchCounts = async (request: Query) => {
+      const list = parseBody<{
         readonly items: readonly object[]
         readonly metadata: { readonly continue?: string; readonly remainingItemCount?: number }
       }>(await request(path))
       return [list.items.length, list.metadata.continue !== undefined, list.metadata.remainingItemCount]
     }
-    expect(await counts(querySnapshot), query).toEqual(await counts(queryReal))
+    expect(await fetchCounts(querySnapshot), query).toEqual(await fetchCounts(queryReal))
   }
 })
 
@@ -407,9 +411,11 @@ it('selectors match the same objects', async () => {
     'fieldSelector=spec.type=LoadBalancer',
   ]) {
     const path = `/api/v1/services?${encodeURI(query)}`
-    const names = async (request: Query) =>
-      json<List>(await request(path)).items.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
-    expect(await names(querySnapshot), query).toEqual(await names(queryReal))
+    const fetchNames = async (request: Query) =>
+      parseBody<List>(await request(path)).items.map(
+        ({ metadata }) => `${metadata.namespace}/${metadata.name}`,
+      )
+    expect(await fetchNames(querySnapshot), query).toEqual(await fetchNames(queryReal))
   }
 })
 

@@ -38,13 +38,13 @@ beforeAll(async () => {
   await kubectl(['delete', 'horizontalpodautoscalers', '--all', '-A'])
   folder = join(cluster.dir, 'snapshots')
   await mkdir(folder)
-  const all = [...kinds, 'namespaces'].join(',')
+  const kindList = [...kinds, 'namespaces'].join(',')
   await captureWhenStable('get', kinds, async () => {
     await write(
       'list.yaml',
-      (await kubectl(['get', all, '-A', '-o', 'yaml', '--show-managed-fields'])).stdout,
+      (await kubectl(['get', kindList, '-A', '-o', 'yaml', '--show-managed-fields'])).stdout,
     )
-    const { stdout } = await kubectl(['get', all, '-A', '-o', 'json'])
+    const { stdout } = await kubectl(['get', kindList, '-A', '-o', 'json'])
     await write('list.json.gz', gzipSync(stdout))
     await writeInspectTree(stdout)
   })
@@ -72,7 +72,7 @@ function withoutEmptyNamespace({ header, rows }: PrintedTable): PrintedTable {
 }
 
 /** Returns the first difference in each table. */
-function differences(
+function findDifferences(
   actual: readonly PrintedTable[],
   expected: readonly PrintedTable[],
   spanMs: number,
@@ -88,14 +88,14 @@ async function captureWhenStable(
   kindNames: readonly string[],
   exportSnapshot: () => Promise<void>,
 ): Promise<void> {
-  const print = async () => parseTables((await kubectl(getArgs(kindNames))).stdout)
-  let before = await print()
+  const fetchTables = async () => parseTables((await kubectl(getArgs(kindNames))).stdout)
+  let before = await fetchTables()
   for (let tries = 0; tries < 10; tries++) {
     const capturedAt = Date.now()
     await exportSnapshot()
-    const tables = await print()
+    const tables = await fetchTables()
     captures.set(name, { capturedAt, kinds: kindNames, tables })
-    if (differences(tables, before, Date.now() - capturedAt + 60_000).length === 0) return
+    if (findDifferences(tables, before, Date.now() - capturedAt + 60_000).length === 0) return
     before = tables
   }
   throw new Error(`the cluster kept changing during the export (${name})`)
@@ -137,13 +137,18 @@ it.each([
   ['kubectl cluster-info dump in a folder', 'tree', 'tree', 'cluster-info'],
   ['kubectl cluster-info dump in one stream', 'stream', 'stream.txt', 'cluster-info'],
 ])('prints the same tables as kubectl from %s', async (_title, id, path, source) => {
-  const { capturedAt, kinds: compared, tables } = captures.get(source) as Capture
-  const args = [...getArgs(compared), '--snapshot', join(folder, path)]
+  const { capturedAt, kinds: capturedKinds, tables } = captures.get(source) as Capture
+  const args = [...getArgs(capturedKinds), '--snapshot', join(folder, path)]
   const { code, stdout, stderr } = await runCli(args, { home: cluster.dir })
   expect([code, stderr]).toEqual([0, ''])
-  const mismatches = differences(parseTables(stdout), tables, Date.now() - capturedAt)
-  reportFigure(`snapshot.equal.${id}`, `${tables.length - mismatches.length}/${tables.length}`, 'lists', 'all')
+  const mismatches = findDifferences(parseTables(stdout), tables, Date.now() - capturedAt)
+  reportFigure(
+    `snapshot.equal.${id}`,
+    `${tables.length - mismatches.length}/${tables.length}`,
+    'lists',
+    'all',
+  )
   reportFigure(`snapshot.equal.${id}.rows`, tables.flatMap(({ rows }) => rows).length, 'rows', 'report')
   expect(mismatches).toEqual([])
-  expect(tables).toHaveLength(compared.length)
+  expect(tables).toHaveLength(capturedKinds.length)
 })

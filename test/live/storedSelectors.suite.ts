@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest'
 import { runCli } from '../support/cli.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
-const selectors: Readonly<Record<string, object>> = {
+const invalidSelectors: Readonly<Record<string, object>> = {
   operator: { matchExpressions: [{ key: 'a', operator: 'Like', values: ['b'] }] },
   value: { matchLabels: { a: 'not valid' } },
   key: { matchExpressions: [{ key: 'not valid', operator: 'In', values: ['-'] }] },
@@ -13,13 +13,13 @@ const selectors: Readonly<Record<string, object>> = {
 
 it('predicts the errors of invalid selectors that are already stored', async () => {
   const cluster = sharedCluster()
-  const names = Object.keys(selectors)
+  const names = Object.keys(invalidSelectors)
   const webhooks = names.map(name => ({
     name: `${name}.example.com`,
     clientConfig: { url: 'https://127.0.0.1:1/' },
     rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] }],
     namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } },
-    objectSelector: selectors[name],
+    objectSelector: invalidSelectors[name],
     failurePolicy: 'Ignore',
     sideEffects: 'None',
     admissionReviewVersions: ['v1'],
@@ -43,10 +43,10 @@ it('predicts the errors of invalid selectors that are already stored', async () 
     .join('\n')
   const dryRun = () => cluster.kubectl(['create', '--dry-run=server', '-f', '-'], { input })
   await vi.waitUntil(async () => (await dryRun()).code !== 0, { timeout: 60_000, interval: 500 })
-  const reported = (await dryRun()).stderr.trim().split('\n')
+  const errorLines = (await dryRun()).stderr.trim().split('\n')
   const args = ['trace', '-f', '-', '-o', 'json', '--kubeconfig', cluster.kubeconfig]
   const { traces } = JSON.parse((await runCli(args, { home: cluster.dir, input })).stdout)
-  const statuses = reported.map(line => {
+  const statuses = errorLines.map(line => {
     const message = line.split('Internal error occurred: ')[1]
     return { status: { code: 500, message: `Internal error occurred: ${message}`, causes: [{ message }] } }
   })

@@ -8,27 +8,27 @@ import { type Installation, installTarball } from '../support/install.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster
-let installed: Installation
+let installation: Installation
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  installed = await installTarball()
+  installation = await installTarball()
 })
-afterAll(() => installed?.remove())
+afterAll(() => installation?.remove())
 
 it('contains only the bundles and the launcher', () => {
-  expect(installed.files.filter(file => !file.startsWith('dist/')).sort()).toEqual([
+  expect(installation.files.filter(file => !file.startsWith('dist/')).sort()).toEqual([
     'LICENSE',
     'README.md',
     'build/gatehouse.mjs',
     'package.json',
   ])
-  expect(installed.files.filter(file => /\.(test|spec)\.|\.(png|map|ts)$/.test(file))).toEqual([])
-  expect(installed.size).toBeLessThan(5 * 1024 * 1024)
+  expect(installation.files.filter(file => /\.(test|spec)\.|\.(png|map|ts)$/.test(file))).toEqual([])
+  expect(installation.size).toBeLessThan(5 * 1024 * 1024)
 })
 
 it('installs no other package', async () => {
-  const names = await readdir(join(installed.folder, 'node_modules'))
+  const names = await readdir(join(installation.folder, 'node_modules'))
   const reason =
     'libraries are bundled and belong in devDependencies; `dependencies` breaks npm install -g <git URL>'
   expect(
@@ -38,4 +38,4 @@ it('installs no other package', async () => {
 })
 
 it('works on the oldest supported Node', () =>
-  exerciseCli(join(installed.folder, 'node_modules/.bin/gatehouse'), pathWithNode('20.12.0'), cluster))
+  exerciseCli(join(installation.folder, 'node_modules/.bin/gatehouse'), pathWithNode('20.12.0'), cluster))

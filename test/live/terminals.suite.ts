@@ -1,7 +1,7 @@
 /** Terminals on a real control plane: I/O, exit codes, lost connections and debug containers. */
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
-import { setTimeout as pause } from 'node:timers/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { DebugTarget, Terminal } from '#shared/ipc/index.ts'
@@ -22,13 +22,13 @@ import {
 
 /** Sent in each direction. test/soak/streams.ts sends more. */
 const megabytes = Number(process.env.GATEHOUSE_STREAM_MEGABYTES ?? (isSoak ? 10 : 2))
-const cuts = Number(process.env.GATEHOUSE_STREAM_CUTS ?? (isSoak ? 8 : 4))
+const disconnectCount = Number(process.env.GATEHOUSE_STREAM_CUTS ?? (isSoak ? 8 : 4))
 const seed = Number(process.env.GATEHOUSE_STREAM_SEED ?? 20_261_201)
 
 let cluster: Cluster
 let proxy: FaultProxy
 let direct: RunningApp
-let behindProxy: RunningApp
+let proxiedApp: RunningApp
 let heapFile: string
 let context: string
 let terminals: TerminalsUnderTest
@@ -39,7 +39,7 @@ beforeAll(async () => {
   await cluster.apply(terminalPods)
   heapFile = join(cluster.dir, 'engine.heapsnapshot')
   direct = await startGatehouse({ kubeconfig: cluster.kubeconfig })
-  behindProxy = await startGatehouse({ kubeconfig: proxy.kubeconfig, env: heapProbeEnv(heapFile) })
+  proxiedApp = await startGatehouse({ kubeconfig: proxy.kubeconfig, env: heapProbeEnv(heapFile) })
   context = (await direct.openContext()).id
   terminals = createTerminalDriver(direct.client, context)
   await cluster.kubectl([
@@ -62,7 +62,7 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   await direct?.stop()
-  await behindProxy?.stop()
+  await proxiedApp?.stop()
   await proxy?.stop()
 })
 
@@ -74,7 +74,7 @@ const shell = {
   container: '',
   command: [] as string[],
 } as const
-const run = (...command: string[]) => ({ ...shell, command })
+const commandTarget = (...command: string[]) => ({ ...shell, command })
 
 const catchError = (promise: Promise<unknown>): Promise<AppErrorBody> =>
   promise.then(
@@ -99,7 +99,7 @@ describe('a shell', () => {
     await terminal.type('echo again-$((1+1))\n')
     await terminal.waitForText('again-2')
     expect(terminal.text().length).toBeGreaterThan(before)
-    expect(terminal.skipped()).toBe(0)
+    expect(terminal.skippedBytes()).toBe(0)
     await terminal.close()
     expect((await terminals.list()).some(({ id }) => id === terminal.id)).toBe(false)
   })
@@ -118,11 +118,11 @@ describe('a shell', () => {
   })
 
   it('replays its output to later readers from any offset', async () => {
-    const terminal = await terminals.open(run('sh', '-c', 'seq 1 1000; sleep 1000'))
+    const terminal = await terminals.open(commandTarget('sh', '-c', 'seq 1 1000; sleep 1000'))
     await terminal.waitForText('1000\r\n')
-    const late = terminals.openReader(terminal.id, 2)
-    await late.waitForText('1000\r\n')
-    expect(late.text()).toBe(terminal.text().slice(2))
+    const lateReader = terminals.openReader(terminal.id, 2)
+    await lateReader.waitForText('1000\r\n')
+    expect(lateReader.text()).toBe(terminal.text().slice(2))
     await terminal.close()
   })
 })
@@ -175,7 +175,7 @@ describe('a terminal that fails to open', () => {
   })
 
   it('reports a missing command', async () => {
-    const terminal = await terminals.open(run('no-such-command'))
+    const terminal = await terminals.open(commandTarget('no-such-command'))
     const { phase, exitCode, reason } = await terminal.waitForExit()
     expect(phase === 'ended' ? exitCode : reason?.reason).toEqual(phase === 'ended' ? 127 : 'CommandNotFound')
     await terminal.close()
@@ -216,7 +216,7 @@ it("attaches to the stdin and stdout of the container's main process", async () 
 })
 
 it('keeps reading output after stdin is closed', async () => {
-  const terminal = await terminals.open(run('sh', '-c', 'cat | wc -c; echo done'), { isTty: false })
+  const terminal = await terminals.open(commandTarget('sh', '-c', 'cat | wc -c; echo done'), { isTty: false })
   await terminal.type('x'.repeat(100_000))
   await terminal.endInput()
   expect(await terminal.waitForExit()).toMatchObject({ phase: 'ended', exitCode: 0 })
@@ -226,17 +226,17 @@ it('keeps reading output after stdin is closed', async () => {
 })
 
 it('round-trips data byte for byte', { timeout: 300_000 + megabytes * 5000 }, async () => {
-  const terminal = await terminals.open(run('cat'), { isTty: false })
+  const terminal = await terminals.open(commandTarget('cat'), { isTty: false })
   const [sentHash, receivedHash] = [createHash('sha256'), createHash('sha256')]
-  let received = 0
+  let receivedBytes = 0
   terminal.onOutput(bytes => {
     receivedHash.update(bytes)
-    received += bytes.byteLength
+    receivedBytes += bytes.byteLength
   })
-  const chunk = 128 * 1024
+  const chunkSize = 128 * 1024
   const total = megabytes * 1024 * 1024
-  for (let offset = 0; offset < total; offset += chunk) {
-    const bytes = randomBytes(seed + offset, Math.min(chunk, total - offset))
+  for (let offset = 0; offset < total; offset += chunkSize) {
+    const bytes = randomBytes(seed + offset, Math.min(chunkSize, total - offset))
     sentHash.update(bytes)
     await terminal.input(bytes)
   }
@@ -244,86 +244,86 @@ it('round-trips data byte for byte', { timeout: 300_000 + megabytes * 5000 }, as
   expect(await terminal.waitForExit(60_000 + megabytes * 3000)).toMatchObject({ phase: 'ended', exitCode: 0 })
   await terminal.drain()
   const isEqual = sentHash.digest('hex') === receivedHash.digest('hex')
-  reportFigure('terminals.bytes', `${isEqual ? received / 1024 / 1024 : 0}/${megabytes}`, 'MB', 'all')
-  expect([received, terminal.skipped(), isEqual]).toEqual([total, 0, true])
+  reportFigure('terminals.bytes', `${isEqual ? receivedBytes / 1024 / 1024 : 0}/${megabytes}`, 'MB', 'all')
+  expect([receivedBytes, terminal.skippedBytes(), isEqual]).toEqual([total, 0, true])
   await terminal.close()
 })
 
 it('does not block a process without a reader, and reports discarded output', async () => {
-  const terminal = await terminals.open(run('sh', '-c', 'head -c 5000000 /dev/zero; echo end'), {
+  const terminal = await terminals.open(commandTarget('sh', '-c', 'head -c 5000000 /dev/zero; echo end'), {
     isTty: false,
     readOutput: false,
   })
   await terminal.waitForExit()
-  const late = terminals.openReader(terminal.id, 0)
-  await late.waitForText('end')
-  expect(late.skipped()).toBe(5_000_004 - 1024 * 1024)
-  expect(late.text().length).toBe(1024 * 1024)
+  const lateReader = terminals.openReader(terminal.id, 0)
+  await lateReader.waitForText('end')
+  expect(lateReader.skippedBytes()).toBe(5_000_004 - 1024 * 1024)
+  expect(lateReader.text().length).toBe(1024 * 1024)
   await terminal.close()
 })
 
 it('randomly dropped connections end in a defined state and leak nothing', {
-  timeout: 300_000 + cuts * 3000,
+  timeout: 300_000 + disconnectCount * 3000,
 }, async () => {
   console.log(`GATEHOUSE_STREAM_SEED=${seed} reproduces this run`)
   const random = createRandom(seed)
-  const { client, app } = behindProxy
+  const { client, app } = proxiedApp
   const interruptTerminal = async (): Promise<string> => {
-    const proxied = createTerminalDriver(client, (await behindProxy.openContext()).id)
+    const driver = createTerminalDriver(client, (await proxiedApp.openContext()).id)
     const isBusy = random() < 0.5
-    const terminal = await proxied.open(
-      isBusy ? run('sh', '-c', 'while seq 1 9999; do :; done') : run('cat'),
+    const terminal = await driver.open(
+      isBusy ? commandTarget('sh', '-c', 'while seq 1 9999; do :; done') : commandTarget('cat'),
       { isTty: random() < 0.5 },
     )
-    const wait = random() * 300
+    const delayMs = random() * 300
     if (random() < 0.8) await terminal.waitFor(({ phase }) => phase === 'open')
-    await pause(wait)
-    const writing = terminal.type('x'.repeat(random() * 300_000)).catch(() => undefined)
+    await sleep(delayMs)
+    const pendingWrite = terminal.type('x'.repeat(random() * 300_000)).catch(() => undefined)
     const ended = terminal.waitForExit()
     // A connection that was still opening can survive the first cut.
-    for (let isOver = false; !isOver; ) {
+    for (let hasExited = false; !hasExited; ) {
       await proxy.cut()
-      isOver = await Promise.race([ended.then(() => true), pause(250).then(() => false)])
+      hasExited = await Promise.race([ended.then(() => true), sleep(250).then(() => false)])
     }
     const { phase, reason, canReopen } = await ended
-    await writing
+    await pendingWrite
     await terminal.close()
     const isReported =
       (phase === 'lost' && reason?.reason === 'OutcomeUnknown') ||
       (phase === 'failed' && reason !== undefined)
     return isReported && canReopen ? 'reported' : `${phase}: ${reason?.message}`
   }
-  const release = async (): Promise<void> => {
-    await client.call('contexts.close', { context: behindProxy.contexts[0]!.id })
+  const closeContext = async (): Promise<void> => {
+    await client.call('contexts.close', { context: proxiedApp.contexts[0]!.id })
     await eventually(async () => (await proxy.stats()).connections.open === 0)
   }
   await interruptTerminal()
-  await release()
-  const before = { files: countOpenFiles(app.pid), alive: await countLiveObjects(app.pid, heapFile) }
+  await closeContext()
+  const before = { files: countOpenFiles(app.pid), liveObjects: await countLiveObjects(app.pid, heapFile) }
   const outcomes: string[] = []
-  for (let round = 0; round < cuts; round++) outcomes.push(await interruptTerminal())
-  await release()
-  await eventually(() => countOpenFiles(app.pid) < before.files + cuts)
-  const leftovers = async () =>
+  for (let round = 0; round < disconnectCount; round++) outcomes.push(await interruptTerminal())
+  await closeContext()
+  await eventually(() => countOpenFiles(app.pid) < before.files + disconnectCount)
+  const findLeaks = async () =>
     [...(await countLiveObjects(app.pid, heapFile))].filter(
-      ([name, count]) => count > (before.alive.get(name) ?? 0),
+      ([name, count]) => count > (before.liveObjects.get(name) ?? 0),
     )
   reportFigure(
     'terminals.cuts',
-    `${outcomes.filter(outcome => outcome === 'reported').length}/${cuts}`,
+    `${outcomes.filter(outcome => outcome === 'reported').length}/${disconnectCount}`,
     'cuts',
     'all',
   )
   expect(outcomes).toEqual(outcomes.map(() => 'reported'))
   // A closed session stays in memory until its canceled requests have settled.
-  await expect.poll(leftovers, { interval: 1000, timeout: 120_000 }).toEqual([])
+  await expect.poll(findLeaks, { interval: 1000, timeout: 120_000 }).toEqual([])
   // The backend opens files of its own, so only check for less than one leak per terminal.
-  expect(countOpenFiles(app.pid)).toBeLessThan(before.files + cuts)
+  expect(countOpenFiles(app.pid)).toBeLessThan(before.files + disconnectCount)
 })
 
 it('detects a stalled connection', async () => {
-  const proxied = createTerminalDriver(behindProxy.client, (await behindProxy.openContext()).id)
-  const terminal = await proxied.open(run('cat'))
+  const driver = createTerminalDriver(proxiedApp.client, (await proxiedApp.openContext()).id)
+  const terminal = await driver.open(commandTarget('cat'))
   await terminal.waitFor(({ phase }) => phase === 'open')
   await proxy.stall()
   const startedAt = performance.now()
@@ -356,7 +356,7 @@ describe('debugging', () => {
   const plan = (target: DebugTarget) => direct.client.call('terminals.planDebug', { context, target })
   const podNames = async (): Promise<string> =>
     (await cluster.kubectl(['get', 'pods', '-n', 'terminals', '-o', 'name'])).stdout
-  const ephemeral = async (): Promise<string> =>
+  const getEphemeralContainers = async (): Promise<string> =>
     (
       await cluster.kubectl([
         'get',
@@ -377,13 +377,13 @@ describe('debugging', () => {
       expect(text).toContain('"targetContainerName":"first"')
       expect(text).toContain('SYS_PTRACE')
     }
-    expect(await ephemeral(), 'planning writes nothing').toBe('')
+    expect(await getEphemeralContainers(), 'planning writes nothing').toBe('')
     const opened = await direct.client.call('terminals.openDebug', { plan: id, ...size })
     const terminal = terminals.openReader(opened.id)
     await terminal.waitFor(({ phase }) => phase === 'open')
     await terminal.type('echo inside-$((2+3))\n')
     await terminal.waitForText('inside-5')
-    expect(await ephemeral()).toContain('"targetContainerName":"first"')
+    expect(await getEphemeralContainers()).toContain('"targetContainerName":"first"')
     await terminal.type('exit 7\n')
     expect(await terminal.waitForExit()).toMatchObject({
       kind: 'debug',
@@ -456,27 +456,27 @@ describe('debugging', () => {
   })
 
   it('a read-only context disconnects terminals and rejects new ones', async () => {
-    const planned = await plan(node)
+    const debugPlan = await plan(node)
     const before = await podNames()
-    const running = await terminals.open(shell)
-    await running.waitFor(({ phase }) => phase === 'open')
+    const runningTerminal = await terminals.open(shell)
+    await runningTerminal.waitFor(({ phase }) => phase === 'open')
     await direct.client.call('settings.change', { protectedIds: [context] })
     const attempts = [
       terminals.open(shell),
       plan(node),
       plan(container),
-      direct.client.call('terminals.openDebug', { plan: planned.id, ...size }),
+      direct.client.call('terminals.openDebug', { plan: debugPlan.id, ...size }),
     ]
     for (const { reason } of await Promise.all(attempts.map(catchError)))
       expect(reason).toBe('ProtectedContext')
-    expect(await running.waitForExit()).toMatchObject({
+    expect(await runningTerminal.waitForExit()).toMatchObject({
       phase: 'lost',
       reason: { message: expect.stringContaining('read-only') },
     })
-    expect((await catchError(running.reopen())).reason).toBe('ProtectedContext')
+    expect((await catchError(runningTerminal.reopen())).reason).toBe('ProtectedContext')
     expect(await podNames()).toBe(before)
     await direct.client.call('settings.change', { protectedIds: [] })
-    await running.close()
+    await runningTerminal.close()
   })
 })
 

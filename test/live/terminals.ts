@@ -7,7 +7,7 @@ export interface TerminalUnderTest {
   /** Returns the output received so far. */
   text(): string
   /** Returns the number of bytes that were discarded before they could be read. */
-  skipped(): number
+  skippedBytes(): number
   /** Sends further output to `listener` instead of collecting it for `text`. */
   onOutput(listener: (bytes: Uint8Array) => void): void
   waitForText(text: string): Promise<void>
@@ -101,13 +101,13 @@ export function createTerminalDriver(client: Client, context: string): Terminals
 
 function createReader(client: Client, id: string, from: number | null): TerminalUnderTest {
   const chunks: Uint8Array[] = []
-  let skipped = 0
+  let skippedBytes = 0
   let listener: ((bytes: Uint8Array) => void) | null = null
   const output =
     from === null
       ? null
       : client.open('terminals.output', { id, from }, value => {
-          skipped += value.skipped
+          skippedBytes += value.skipped
           if (listener === null) chunks.push(value.bytes)
           else listener(value.bytes)
         })
@@ -128,7 +128,7 @@ function createReader(client: Client, id: string, from: number | null): Terminal
   return {
     id,
     text,
-    skipped: () => skipped,
+    skippedBytes: () => skippedBytes,
     onOutput: callback => {
       listener = callback
     },

@@ -8,7 +8,7 @@ import { isSoak } from '../support/soak.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { reportFigure } from './figures.ts'
 import { type RunningApp, startWithCluster } from './runningApp.ts'
-import { group, policies, policy, selector } from './tracedPolicies.ts'
+import { admissionApiVersion, namespaceSelector, policies, policy } from './tracedPolicies.ts'
 
 const runCli = warmCli()
 
@@ -17,9 +17,9 @@ let app: RunningApp
 let context: string
 
 beforeAll(async () => {
-  ;({ cluster, product: app } = await startWithCluster())
+  ;({ cluster, app } = await startWithCluster())
   context = (await app.openContext()).id
-  await apply([...configuration(), ...policies()])
+  await apply([...setupObjects(), ...policies()])
   await waitForPolicies()
 })
 afterAll(async () => {
@@ -58,12 +58,12 @@ let fileCount = 0
 async function trace(
   object: object,
   ...args: readonly string[]
-): Promise<{ readonly code: number | null; readonly out: TraceOutput }> {
+): Promise<{ readonly code: number | null; readonly output: TraceOutput }> {
   const file = join(cluster.dir, `traced-${fileCount++}.json`)
   await writeFile(file, JSON.stringify(object))
   const { code, stdout, stderr } = await gatehouse(['trace', '-f', file, '-o', 'json', ...args])
   if (stdout === '') throw new Error(`exit ${code}: ${stderr}`)
-  return { code, out: JSON.parse(stdout) as TraceOutput }
+  return { code, output: JSON.parse(stdout) as TraceOutput }
 }
 
 const configMap = (name: string, data: Readonly<Record<string, string>> = {}, overrides: object = {}) => ({
@@ -106,12 +106,7 @@ const requests: readonly (readonly [string, object, readonly string[], 'allowed'
   ['a denial with a messageExpression', configMap('long-name-that-is-rejected'), [], 'denied'],
   ['a policy warning', configMap('warned', { legacy: 'yes' }), [], 'allowed'],
   ['a label added by a policy', configMap('labeled', { label: 'web' }), [], 'allowed'],
-  [
-    'an allowed update',
-    configMap('stored', { a: '2' }),
-    ['--operation', 'update'],
-    'allowed',
-  ],
+  ['an allowed update', configMap('stored', { a: '2' }), ['--operation', 'update'], 'allowed'],
   [
     'an update to a frozen key',
     configMap('stored', { a: '1', frozen: 'no' }),
@@ -183,19 +178,19 @@ it('prediction and dry run agree', async () => {
   for (const batch of batches.values()) {
     const list = { apiVersion: 'v1', kind: 'List', items: batch.map(([, object]) => object) }
     const args = batch[0]?.[2] ?? []
-    const checked = await trace(list, ...args, '--dry-run')
+    const dryRunResult = await trace(list, ...args, '--dry-run')
     // A dry run includes the prediction, so most batches skip the separate run outside soak tests.
-    const predicted = isSoak || args.length === 0 ? await trace(list, ...args) : checked
+    const predicted = isSoak || args.length === 0 ? await trace(list, ...args) : dryRunResult
     for (const [index, [name, , , verdict]] of batch.entries()) {
-      const prediction = predicted.out.traces?.[index] ?? predicted.out
-      const { verdict: observed, check } = checked.out.traces?.[index] ?? checked.out
+      const prediction = predicted.output.traces?.[index] ?? predicted.output
+      const { verdict: observed, check } = dryRunResult.output.traces?.[index] ?? dryRunResult.output
       if (prediction.verdict !== verdict)
         mismatches.push(`${name}: predicted ${prediction.verdict}: ${JSON.stringify(prediction.status)}`)
       if (observed !== verdict) mismatches.push(`${name}: the dry run returned ${observed}`)
       mismatches.push(...(check?.differences ?? ['no dry run']).map(difference => `${name}: ${difference}`))
     }
     const code = batch.some(([, , , verdict]) => verdict === 'denied') ? 1 : 0
-    expect([predicted.code, checked.code], args.join(' ')).toEqual([code, code])
+    expect([predicted.code, dryRunResult.code], args.join(' ')).toEqual([code, code])
   }
   reportFigure(
     'trace.check',
@@ -215,35 +210,35 @@ it.each([
   const apply = ['apply', '--server-side', '--force-conflicts', '--dry-run=server', '-f', file]
   const applied = await cluster.kubectl([...apply, '--as', 'patcher'])
   expect([applied.code === 0, applied.stderr]).toEqual([verdict === 'allowed', expect.any(String)])
-  const { out } = await trace(object, '--operation', 'patch', '--as', 'patcher')
-  expect(out.verdict).toBe(verdict)
-  if (out.status !== null) expect(applied.stderr).toContain(out.status.message)
+  const { output } = await trace(object, '--operation', 'patch', '--as', 'patcher')
+  expect(output.verdict).toBe(verdict)
+  if (output.status !== null) expect(applied.stderr).toContain(output.status.message)
 })
 
 it('attributes observed changes and denials to webhooks', async () => {
   const target = configMap('hooked', { hook: 'yes' })
   const predicted = await trace(target)
-  expect([predicted.code, predicted.out.verdict]).toEqual([3, 'unknown'])
-  expect(predicted.out.steps).toContainEqual(
+  expect([predicted.code, predicted.output.verdict]).toEqual([3, 'unknown'])
+  expect(predicted.output.steps).toContainEqual(
     expect.objectContaining({
       webhook: 'mutate.traced.example.com',
       outcome: 'called',
       certainty: 'unknown',
     }),
   )
-  const { out, code } = await trace(target, '--dry-run')
-  expect([code, out.verdict]).toEqual([0, 'allowed'])
-  expect(out.steps).toContainEqual(
+  const { output, code } = await trace(target, '--dry-run')
+  expect([code, output.verdict]).toEqual([0, 'allowed'])
+  expect(output.steps).toContainEqual(
     expect.objectContaining({
       webhook: 'mutate.traced.example.com',
       outcome: 'mutated',
       certainty: 'observed',
     }),
   )
-  expect(out.object?.metadata.labels).toMatchObject({ hooked: 'yes' })
+  expect(output.object?.metadata.labels).toMatchObject({ hooked: 'yes' })
   const denied = await trace(configMap('rejected-by-hook', { hook: 'yes' }), '--dry-run')
-  expect([denied.code, denied.out.verdict]).toEqual([1, 'denied'])
-  expect(denied.out.steps).toContainEqual(
+  expect([denied.code, denied.output.verdict]).toEqual([1, 'denied'])
+  expect(denied.output.steps).toContainEqual(
     expect.objectContaining({
       webhook: 'reject.traced.example.com',
       outcome: 'denied',
@@ -284,11 +279,11 @@ it('runs a dry run over IPC and reports a forbidden user', async () => {
   })
   const result = await app.client.call('admission.check', { context, query: query() })
   expect(result).toMatchObject({ allowed: false, code: 422, differences: [] })
-  const other = await app.client.call('admission.check', {
+  const forbiddenResult = await app.client.call('admission.check', {
     context,
     query: query({ user: { username: 'guest', groups: [] } }),
   })
-  expect(other).toMatchObject({ allowed: false, code: 403, differences: [] })
+  expect(forbiddenResult).toMatchObject({ allowed: false, code: 403, differences: [] })
 })
 
 it('never requests a real token, and a dry-run deletion deletes nothing', async () => {
@@ -340,7 +335,9 @@ it('updates a trace when policies change', async () => {
   }
   const stream = app.client.open('admission.trace', { context, query })
   await stream.until(view => view.state === 'traced' && view.trace.verdict === 'allowed', 20_000)
-  await apply(policy('late', '!has(object.data) || !has(object.data.late)', { message: 'denied by the new policy' }))
+  await apply(
+    policy('late', '!has(object.data) || !has(object.data.late)', { message: 'denied by the new policy' }),
+  )
   const denied = await stream.until(
     view => view.state === 'traced' && view.trace.verdict === 'denied',
     10_000,
@@ -353,8 +350,8 @@ it('updates a trace when policies change', async () => {
 })
 
 it('audits existing objects against stored and draft policies', async () => {
-  const bound = await gatehouse(['audit', '--policy', 'critical', '-o', 'json', '--fail-on', 'error'])
-  expect([bound.code, bound.stderr]).toEqual([0, ''])
+  const storedAudit = await gatehouse(['audit', '--policy', 'critical', '-o', 'json', '--fail-on', 'error'])
+  expect([storedAudit.code, storedAudit.stderr]).toEqual([0, ''])
   const draft = join(cluster.dir, 'draft.json')
   await writeFile(
     draft,
@@ -381,7 +378,13 @@ it('audits existing objects against stored and draft policies', async () => {
   expect(JSON.parse(draftAudit.stdout)).toMatchObject({
     version: 1,
     findings: [
-      { policy: 'draft', effect: 'denied', message: 'reserved name critical', change: 'new', object: { name: 'critical' } },
+      {
+        policy: 'draft',
+        effect: 'denied',
+        message: 'reserved name critical',
+        change: 'new',
+        object: { name: 'critical' },
+      },
     ],
   })
   const sarif = await gatehouse(['audit', '-f', draft, '-n', 'traced', '-o', 'sarif'])
@@ -410,7 +413,7 @@ it.each([
   expect(result.stderr).toMatch(error)
 })
 
-function configuration(): readonly object[] {
+function setupObjects(): readonly object[] {
   const namespace = (name: string, labels: object) => ({
     apiVersion: 'v1',
     kind: 'Namespace',
@@ -420,13 +423,13 @@ function configuration(): readonly object[] {
     name,
     clientConfig: cluster.webhook.clientConfig(path),
     rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] }],
-    namespaceSelector: selector,
+    namespaceSelector,
     matchConditions: [{ name: 'hooked', expression: condition }],
     sideEffects: 'None',
     admissionReviewVersions: ['v1'],
     ...overrides,
   })
-  const isHooked = 'has(object.data) && "hook" in object.data'
+  const hookCondition = 'has(object.data) && "hook" in object.data'
   return [
     namespace('traced', { traced: 'yes' }),
     namespace('limited', {}),
@@ -453,20 +456,20 @@ function configuration(): readonly object[] {
       spec: { hard: { 'requests.cpu': '1' } },
     },
     {
-      apiVersion: group,
+      apiVersion: admissionApiVersion,
       kind: 'MutatingWebhookConfiguration',
       metadata: { name: 'traced' },
-      webhooks: [hook('mutate.traced.example.com', '/traced/mutate', isHooked)],
+      webhooks: [hook('mutate.traced.example.com', '/traced/mutate', hookCondition)],
     },
     {
-      apiVersion: group,
+      apiVersion: admissionApiVersion,
       kind: 'ValidatingWebhookConfiguration',
       metadata: { name: 'traced' },
       webhooks: [
         hook(
           'reject.traced.example.com',
           '/traced/reject',
-          `${isHooked} && object.metadata.name.startsWith("rejected")`,
+          `${hookCondition} && object.metadata.name.startsWith("rejected")`,
         ),
       ],
     },
@@ -478,7 +481,10 @@ async function waitForPolicies(): Promise<void> {
   await cluster.webhook.setResponse('/traced/mutate', {
     patch: [{ op: 'add', path: '/metadata/labels', value: { hooked: 'yes' } }],
   })
-  await cluster.webhook.setResponse('/traced/reject', { allowed: false, status: { message: 'denied by test' } })
+  await cluster.webhook.setResponse('/traced/reject', {
+    allowed: false,
+    status: { message: 'denied by test' },
+  })
   const waitFor = (command: string, text: string) =>
     vi.waitFor(
       async () => {
@@ -489,7 +495,10 @@ async function waitForPolicies(): Promise<void> {
     )
   // The API server loads policies in order, so probe the last one of each kind.
   await waitFor('delete configmap critical -n traced --dry-run=server', 'cannot be deleted')
-  await waitFor('create configmap probe -n traced --from-literal=label=web --dry-run=server -o json', '"injected"')
+  await waitFor(
+    'create configmap probe -n traced --from-literal=label=web --dry-run=server -o json',
+    '"injected"',
+  )
   // Controllers fill in the quota status and create these objects.
   await waitFor('get quota small -n limited -o jsonpath={.status.used}', 'requests.cpu')
   await waitFor('get configmaps -n traced -o name', 'kube-root-ca.crt')

@@ -21,7 +21,7 @@ let gatehouse: RunningApp
 let context: string
 /** Contains both the local files and the containers' files, because test Pods run on the host. */
 let folder: string
-let list: OpenStream<'transfers.list'>
+let transferList: OpenStream<'transfers.list'>
 
 /** Soak runs copy more data. */
 const largeFileBytes = 1_000_000 * Number(process.env.GATEHOUSE_COPY_MEGABYTES ?? (isSoak ? 8 : 2))
@@ -35,9 +35,9 @@ beforeAll(async () => {
   await cluster.apply(JSON.stringify(pod()))
   gatehouse = await startGatehouse({ kubeconfig: proxy.kubeconfig })
   context = (await gatehouse.openContext()).id
-  list = gatehouse.client.open('transfers.list', {})
-  const running = await cluster.kubectl(['wait', 'pod/files', '--for=condition=Ready', '--timeout=60s'])
-  expect(running).toMatchObject({ code: 0 })
+  transferList = gatehouse.client.open('transfers.list', {})
+  const waitResult = await cluster.kubectl(['wait', 'pod/files', '--for=condition=Ready', '--timeout=60s'])
+  expect(waitResult).toMatchObject({ code: 0 })
 })
 afterAll(async () => {
   await gatehouse?.stop()
@@ -70,16 +70,16 @@ function pod(): object {
 }
 
 async function writePrograms(): Promise<void> {
-  const path = (name: string): string => execFileSync('which', [name]).toString().trim()
+  const which = (name: string): string => execFileSync('which', [name]).toString().trim()
   for (const name of ['sh', 'cat', 'mkdir', 'mv', 'rm', 'chmod', 'sleep'])
-    await symlink(path(name), join(folder, 'no-tar', name))
+    await symlink(which(name), join(folder, 'no-tar', name))
   const slowTar = join(folder, 'slow', 'tar')
   const script = `#!/bin/sh
 echo $$ > ${folder}/slow/pid
 hold() { while [ -e ${folder}/slow/hold ]; do sleep 0.1; done; cat; }
 case "$1" in
-c*) ${path('tar')} "$@" | { head -c 3000000; hold; } ;;
-*) { head -c 300000; hold; } | ${path('tar')} "$@" ;;
+c*) ${which('tar')} "$@" | { head -c 3000000; hold; } ;;
+*) { head -c 300000; hold; } | ${which('tar')} "$@" ;;
 esac
 `
   await writeFile(slowTar, script)
@@ -97,10 +97,11 @@ async function start(
   return (await gatehouse.client.call('transfers.start', request)).id
 }
 
-const findTransfer = (id: string): Transfer | undefined => list.value?.transfers.find(item => item.id === id)
+const findTransfer = (id: string): Transfer | undefined =>
+  transferList.value?.transfers.find(item => item.id === id)
 
 async function waitFor(id: string, predicate: (transfer: Transfer) => boolean): Promise<Transfer> {
-  const { transfers } = await list.until(
+  const { transfers } = await transferList.until(
     value => value.transfers.some(item => item.id === id && predicate(item)),
     100_000,
   )
@@ -124,7 +125,7 @@ const catchError = async (promise: Promise<unknown>) => {
 }
 
 /** Compares the contents, links and permissions of two trees using `diff` and `find`. */
-function expectEqual(a: string, b: string): void {
+function expectEqualTrees(a: string, b: string): void {
   expect(execFileSync('diff', ['-r', '--no-dereference', a, b]).toString()).toBe('')
   const listModes = (root: string) =>
     execFileSync('find', ['.', '-printf', '%p %m %y %l\n'], { cwd: root }).toString().split('\n').sort()
@@ -158,21 +159,27 @@ async function writeTree(root: string): Promise<void> {
 
 it('round-trips a directory tree byte for byte, with permissions and links', async () => {
   await writeTree(localPath('tree'))
-  const sent = await expectCopied('toContainer', {
+  const upload = await expectCopied('toContainer', {
     source: localPath('tree'),
     destination: remotePath('tree'),
   })
-  expectEqual(localPath('tree'), remotePath('tree'))
-  const fetched = await expectCopied('fromContainer', {
+  expectEqualTrees(localPath('tree'), remotePath('tree'))
+  const download = await expectCopied('fromContainer', {
     source: remotePath('tree'),
     destination: localPath('downloaded'),
   })
-  expectEqual(localPath('tree'), localPath('downloaded'))
-  expect(fetched.bytes).toBe(sent.bytes)
-  expect([sent.totalBytes, fetched.files]).toEqual([sent.bytes, sent.files])
-  const seconds = ((sent.endedAt ?? 0) - sent.startedAt + (fetched.endedAt ?? 0) - fetched.startedAt) / 1000
-  reportFigure('transfers.bytes', sent.bytes + fetched.bytes, 'bytes', 'equal both ways')
-  reportFigure('transfers.rate', Math.round((sent.bytes + fetched.bytes) / seconds / 1e6), 'MB/s', 'report')
+  expectEqualTrees(localPath('tree'), localPath('downloaded'))
+  expect(download.bytes).toBe(upload.bytes)
+  expect([upload.totalBytes, download.fileCount]).toEqual([upload.bytes, upload.fileCount])
+  const seconds =
+    ((upload.endedAt ?? 0) - upload.startedAt + (download.endedAt ?? 0) - download.startedAt) / 1000
+  reportFigure('transfers.bytes', upload.bytes + download.bytes, 'bytes', 'equal both ways')
+  reportFigure(
+    'transfers.rate',
+    Math.round((upload.bytes + download.bytes) / seconds / 1e6),
+    'MB/s',
+    'report',
+  )
   expect(readdirSync(join(folder, 'remote'))).toEqual(['tree'])
 })
 
@@ -204,11 +211,11 @@ it('copies a file into a directory and overwrites only when allowed', async () =
   expect(await readFile(remotePath('note'), 'utf8')).toBe('new')
 
   await writeFile(localPath('note'), 'mine')
-  const back = { source: remotePath('note'), destination: join(folder, 'local') }
-  expect((await waitForEnd(await start('fromContainer', back))).reason).toMatchObject({
+  const downloadRequest = { source: remotePath('note'), destination: join(folder, 'local') }
+  expect((await waitForEnd(await start('fromContainer', downloadRequest))).reason).toMatchObject({
     reason: 'AlreadyExists',
   })
-  await expectCopied('fromContainer', back, { overwrite: true })
+  await expectCopied('fromContainer', downloadRequest, { overwrite: true })
   expect(await readFile(localPath('note'), 'utf8')).toBe('new')
 })
 
@@ -258,7 +265,7 @@ async function startStalledTransfer(direction: Transfer['direction']): Promise<s
 }
 
 /** Whether the slow tar is still running. A zombie counts as exited. */
-function isRunning(): boolean {
+function isTarRunning(): boolean {
   const status = `/proc/${readFileSync(join(folder, 'slow/pid'), 'utf8').trim()}/status`
   try {
     return !/^State:\s+Z/m.test(readFileSync(status, 'utf8'))
@@ -278,8 +285,8 @@ const expectCleanedUp = async (): Promise<void> => {
   expect(leftovers()).toEqual([])
   // Unpause tar, because it notices the closed connection only when it reads or writes.
   await rm(join(folder, 'slow/hold'))
-  await eventually(() => !isRunning())
-  expect(isRunning()).toBe(false)
+  await eventually(() => !isTarRunning())
+  expect(isTarRunning()).toBe(false)
 }
 
 it.each(['fromContainer', 'toContainer'] as const)(
@@ -308,14 +315,14 @@ it('applies backpressure when the container stops reading', async () => {
   expect(bufferedBytes).toBeLessThan(40_000_000)
 })
 
-const cuts = 3
+const disconnectCount = 3
 
 it.each(['fromContainer', 'toContainer'] as const)(
   '%s: a lost connection fails the transfer and leaves no partial files',
   async direction => {
-    const files = () => countOpenFiles(gatehouse.app.pid)
-    const before = files()
-    for (let round = 0; round < cuts; round++) {
+    const countFiles = () => countOpenFiles(gatehouse.app.pid)
+    const before = countFiles()
+    for (let round = 0; round < disconnectCount; round++) {
       const id = await startStalledTransfer(direction)
       await proxy.cut()
       const transfer = await waitForEnd(id)
@@ -323,14 +330,14 @@ it.each(['fromContainer', 'toContainer'] as const)(
       await expectCleanedUp()
     }
     // The baseline count may exclude the session's connections, so drop them again before recounting.
-    let after = files()
+    let after = countFiles()
     await eventually(async () => {
-      if (after < before + cuts) return true
+      if (after < before + disconnectCount) return true
       await proxy.cut()
-      after = files()
+      after = countFiles()
       return false
     })
-    const leftovers = Math.max(0, Math.floor((after - before) / cuts))
+    const leftovers = Math.max(0, Math.floor((after - before) / disconnectCount))
     reportFigure('transfers.leak', leftovers, 'open files per transfer', '0')
     expect(leftovers).toBe(0)
   },
@@ -338,24 +345,27 @@ it.each(['fromContainer', 'toContainer'] as const)(
 
 it('without tar, copies single files and reports an error for directories', async () => {
   await writeFile(localPath('single'), Buffer.alloc(700_000, 'x'), { mode: 0o755 })
-  const bare = { container: 'no-tar' }
+  const withoutTar = { container: 'no-tar' }
   await expectCopied(
     'toContainer',
     { source: localPath('single'), destination: remotePath('single one') },
-    bare,
+    withoutTar,
   )
   await expectCopied(
     'fromContainer',
     { source: remotePath('single one'), destination: localPath('single again') },
-    bare,
+    withoutTar,
   )
   expect(await readFile(localPath('single again'))).toEqual(await readFile(localPath('single')))
   for (const [direction, source] of [
     ['toContainer', localPath('tree')],
     ['fromContainer', remotePath('tree')],
   ] as const) {
-    const request = { source, destination: direction === 'toContainer' ? remotePath('copy') : localPath('copy') }
-    const transfer = await waitForEnd(await start(direction, request, bare))
+    const request = {
+      source,
+      destination: direction === 'toContainer' ? remotePath('copy') : localPath('copy'),
+    }
+    const transfer = await waitForEnd(await start(direction, request, withoutTar))
     expect(transfer).toMatchObject({ phase: 'failed', reason: { reason: 'NoTar' } })
   }
   const listing = await gatehouse.client.call('transfers.folder', {
@@ -391,7 +401,7 @@ it('rejects transfers in the sample cluster and in read-only contexts', async ()
   expect(await catchError(gatehouse.client.call('transfers.folder', sample))).toMatchObject({
     reason: 'NoCluster',
   })
-  await gatehouse.client.call('mergedtings.change', { protectedContexts: ['*'] })
+  await gatehouse.client.call('settings.change', { protectedContexts: ['*'] })
   for (const rejected of await Promise.all([
     catchError(gatehouse.client.call('transfers.folder', { ...containerRef(), path: '/' })),
     catchError(start('fromContainer', { source: remotePath('note'), destination: localPath('read-only') })),

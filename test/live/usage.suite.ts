@@ -57,7 +57,7 @@ it('usage matches kubectl top, and lists sort by it', async () => {
   await expect
     .poll(() => cluster.kubectl(['get', 'pods.metrics.k8s.io,nodes.metrics.k8s.io']))
     .toMatchObject({ code: 0 })
-  const measured = names.map((name, index) => ({
+  const podMetrics = names.map((name, index) => ({
     namespace: 'shop',
     name,
     containers: {
@@ -68,13 +68,13 @@ it('usage matches kubectl top, and lists sort by it', async () => {
   const nodes = (await kubectl('get', 'nodes', '-o', 'name')).trim().replaceAll('node/', '').split('\n')
   await setMetrics(
     cluster,
-    measured,
+    podMetrics,
     Object.fromEntries(
       nodes.map((name, index) => [name, { cpu: `${index + 1}23456789n`, memory: '345678Ki' }]),
     ),
   )
   const stream = openClusterUsage()
-  const { nodes: usedNodes } = await stream.until(
+  const { nodes: nodeUsage } = await stream.until(
     value => value.nodes.filter(item => item.cpu.used !== null).length === nodes.length,
     60_000,
   )
@@ -83,16 +83,16 @@ it('usage matches kubectl top, and lists sort by it', async () => {
     ...(await kubectl('top', 'nodes', '--no-headers')).trim().split('\n').map(parseNodeRow),
     ...(await kubectl('top', 'pods', '-n', 'shop', '--no-headers')).trim().split('\n').map(parsePodRow),
   ]
-  const object = app.client.open('usage.object', {
+  const namespaceStream = app.client.open('usage.object', {
     context,
     ref: { resource: { group: '', version: 'v1', resource: 'namespaces' }, namespace: '', name: 'shop' },
     labelSelector: '',
   })
-  const namespaceUsage = await object.until(
+  const namespaceUsage = await namespaceStream.until(
     ({ podList }) => podList.filter(pod => pod.cpu.used !== null).length === names.length,
   )
-  object.close()
-  const actual = new Map([...usedNodes, ...namespaceUsage.podList].map(item => [item.name, item] as const))
+  namespaceStream.close()
+  const actual = new Map([...nodeUsage, ...namespaceUsage.podList].map(item => [item.name, item] as const))
   const matched = expected.filter(({ name, cpu, memory }) => {
     const result = actual.get(name)
     return (
@@ -111,12 +111,12 @@ async function expectSortedByUsage(): Promise<void> {
     sort: { column: 'CPU', descending: true },
   })
   // An update contains only the changed rows, but always all keys.
-  const hasOrder = (names: string) =>
+  const waitForOrder = (names: string) =>
     view.until(({ keys }) => keys.map(key => key.split('|').at(-1)).join() === names)
   // CPU in millicores: `plain` uses 7 × 12.3, just above `sidecar` with 6 × 12.3 + 7.
-  await hasOrder('plain,sidecar,with-init,pod-level,two')
+  await waitForOrder('plain,sidecar,with-init,pod-level,two')
   view.update({ sort: { column: 'Memory', descending: true } })
-  await hasOrder('two,pod-level,with-init,sidecar,plain')
+  await waitForOrder('two,pod-level,with-init,sidecar,plain')
   view.close()
 }
 
@@ -124,10 +124,10 @@ it('sends usage, requests, limits and history only for visible rows', async () =
   const rows = app.client.open('usage.rows', { context, kind: 'pods', namespaces: ['shop'], rows: [] })
   await rows.until(({ metrics }) => metrics.state === 'live')
   rows.update({ rows: ['shop/plain', 'shop/none'] })
-  const { rows: received } = await rows.until(value => value.rows['shop/plain']?.cpu.limits === 200)
-  expect(Object.keys(received)).toEqual(['shop/plain'])
-  expect(received['shop/plain']?.cpu).toMatchObject({ requests: 100, limits: 200 })
-  expect(received['shop/plain']?.cpu.history.length).toBeGreaterThan(0)
+  const { rows: usageByPod } = await rows.until(value => value.rows['shop/plain']?.cpu.limits === 200)
+  expect(Object.keys(usageByPod)).toEqual(['shop/plain'])
+  expect(usageByPod['shop/plain']?.cpu).toMatchObject({ requests: 100, limits: 200 })
+  expect(usageByPod['shop/plain']?.cpu.history.length).toBeGreaterThan(0)
   rows.close()
 })
 
@@ -155,7 +155,7 @@ it('sends Prometheus only range queries, only after consent, and never in a read
   skip(cluster.webhook.serviceAddress === '', 'this machine has only a loopback address')
   prometheus = await startPrometheus(cluster, { main: 0.25 })
   const { client } = app
-  const history = () =>
+  const fetchHistory = () =>
     client.call('usage.history', {
       context,
       ref: { resource: pods, namespace: 'shop', name: 'plain' },
@@ -164,18 +164,18 @@ it('sends Prometheus only range queries, only after consent, and never in a read
   const state = client.open('usage.prometheus', { context })
   const result = await state.until(value => value.state === 'found')
   expect(result).toMatchObject({ approvedId: null, isReadOnly: false })
-  await expect(history()).rejects.toMatchObject({ body: { reason: 'NotAgreed' } })
+  await expect(fetchHistory()).rejects.toMatchObject({ body: { reason: 'NotAgreed' } })
   const service = 'monitoring/http:prometheus-operated:9090'
   await client.call('usage.approvePrometheus', { context, service })
   await state.until(value => value.state === 'found' && value.approvedId === service)
-  const { series, times } = await history()
+  const { series, times } = await fetchHistory()
   expect(times).toHaveLength(241)
   expect(series).toEqual([{ name: 'main', cpu: times.map(() => 250), memory: times.map(() => 250_000_000) }])
   expect(prometheus.requests.every(line => line.startsWith('GET /api/v1/query_range?'))).toBe(true)
   const before = prometheus.requests.length
   await client.call('settings.change', { protectedIds: [context] })
   await state.until(value => value.state === 'found' && value.isReadOnly)
-  await expect(history()).rejects.toMatchObject({ body: { reason: 'ProtectedContext' } })
+  await expect(fetchHistory()).rejects.toMatchObject({ body: { reason: 'ProtectedContext' } })
   expect(prometheus.requests.length).toBe(before)
   await client.call('settings.change', { protectedIds: [] })
   state.close()
@@ -186,10 +186,10 @@ it("groups cluster events and lists an object's events individually", async () =
     context,
     filter: { types: [], reasons: ['Scheduled'], kinds: [], namespaces: ['shop'], text: '' },
   })
-  const { groups: result } = await groups.until(({ matching }) => matching === names.length)
+  const { groups: result } = await groups.until(({ matchCount }) => matchCount === names.length)
   expect(new Set(result.map(({ name }) => name))).toEqual(new Set(names))
   groups.update({ types: [], reasons: [], kinds: [], namespaces: ['shop'], text: 'plain assigned' })
-  await groups.until(({ matching }) => matching === 1)
+  await groups.until(({ matchCount }) => matchCount === 1)
   groups.close()
   const uid = (await kubectl('get', 'pod', '-n', 'shop', 'plain', '-o', 'jsonpath={.metadata.uid}')).trim()
   const events = app.client.open('events.object', { context, namespace: 'shop', uid })
@@ -201,24 +201,24 @@ it("groups cluster events and lists an object's events individually", async () =
 })
 
 function hasScheduledPods(usage: ClusterUsage): boolean {
-  return usage.nodes.reduce((sum, node) => sum + node.pods, 0) >= names.length
+  return usage.nodes.reduce((sum, node) => sum + node.podCount, 0) >= names.length
 }
 
 /** Parses CPU (millicores) and memory (bytes) requests and limits from `kubectl describe node`. */
-function parseAllocated(described: string): readonly number[] {
-  const part = described.slice(described.indexOf('Allocated resources'))
+function parseAllocated(output: string): readonly number[] {
+  const section = output.slice(output.indexOf('Allocated resources'))
   const quantities = (resource: string): readonly string[] => {
     const [, requests = '', limits = ''] =
-      new RegExp(`^\\s*${resource}\\s+(\\S+) \\(.*?\\)\\s+(\\S+) \\(`, 'm').exec(part) ?? []
+      new RegExp(`^\\s*${resource}\\s+(\\S+) \\(.*?\\)\\s+(\\S+) \\(`, 'm').exec(section) ?? []
     return [requests, limits]
   }
-  const milli = (text: string): number =>
+  const toMillicores = (text: string): number =>
     text.endsWith('m') ? Number(text.slice(0, -1)) : Number(text) * 1000
-  const bytes = (text: string): number => {
+  const toBytes = (text: string): number => {
     const [, digits = '', unit = ''] = /^(\d+)(\D*)$/.exec(text) ?? []
     return Number(digits) * ({ Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30 }[unit] ?? 1)
   }
-  return [...quantities('cpu').map(milli), ...quantities('memory').map(bytes)]
+  return [...quantities('cpu').map(toMillicores), ...quantities('memory').map(toBytes)]
 }
 
 interface TopRow {

@@ -15,11 +15,11 @@ import { type Comparison, TraceComparer } from './validationServer.ts'
 const runCli = warmCli()
 
 const seed = Number(process.env.VALIDATION_SEED ?? 1)
-const count = Number(process.env.VALIDATION_COUNT ?? (isSoak ? 300 : 100))
+const mutationCount = Number(process.env.VALIDATION_COUNT ?? (isSoak ? 300 : 100))
 
 const folder = join(import.meta.dirname, '../cases/validation')
-const read = (name: string): string => readFileSync(join(folder, name), 'utf8')
-const manifests: readonly JsonObject[] = parse(read('valid.yaml'))
+const readCase = (name: string): string => readFileSync(join(folder, name), 'utf8')
+const manifests: readonly JsonObject[] = parse(readCase('valid.yaml'))
 const namespaceOf = (manifest: JsonObject): string => textAt(manifest, 'metadata', 'namespace') || 'stored'
 
 let cluster: Cluster
@@ -29,7 +29,7 @@ let comparer: TraceComparer
 beforeAll(async () => {
   cluster = await startCluster()
   server = new ApiServer(cluster)
-  await cluster.apply(read('setup.yaml'))
+  await cluster.apply(readCase('setup.yaml'))
   const namespaces = ['stored', 'quotas', 'empty']
   for (const name of namespaces) {
     await server.call('POST', '/api/v1/namespaces', { body: { metadata: { name } } })
@@ -167,7 +167,7 @@ it.each([
   [422, withRule({ type: 'integer' }, 'self.size > 0')],
   [422, withRule({ type: 'integer' }, ' ')],
 ])('returns %i for a CRD with the schema %j', async (expected, spec) => {
-  const crd = parse(read('invalid/definition-rule-cost.yaml'))
+  const crd = parse(readCase('invalid/definition-rule-cost.yaml'))
   crd.spec.versions[0].schema.openAPIV3Schema.properties.spec = spec
   const { code, message, trace } = await comparer.compare(crd, '', null)
   expect([code, trace.status?.message ?? '']).toEqual([expected, message])
@@ -175,10 +175,10 @@ it.each([
 
 async function tryMutation(mutator: ManifestMutator, manifest: JsonObject, isUpdate: boolean) {
   const namespace = isUpdate ? namespaceOf(manifest) : 'empty'
-  const old = isUpdate ? await comparer.read(manifest, namespace) : null
-  const { description, object } = mutator.mutate(old ?? manifest, isUpdate)
+  const oldObject = isUpdate ? await comparer.read(manifest, namespace) : null
+  const { description, object } = mutator.mutate(oldObject ?? manifest, isUpdate)
   const title = `${isUpdate ? 'update' : 'create'} ${manifest.kind} ${textAt(manifest, 'metadata', 'name')}: ${description}`
-  const result = await comparer.compare(object, namespace, old)
+  const result = await comparer.compare(object, namespace, oldObject)
   // A controller changed the object in the meantime.
   return isUpdate && result.code === 409 ? [] : [{ title, ...result }]
 }
@@ -190,34 +190,35 @@ async function expectAgreement(
 ): Promise<void> {
   const mutator = new ManifestMutator(seed, originals)
   const results = []
-  for (let index = 0; index < count; index++)
+  for (let index = 0; index < mutationCount; index++)
     results.push(...(await tryMutation(mutator, mutator.pick(originals), withUpdates && index % 3 === 2)))
   const rejected = results.filter(({ code }) => code === 422)
   const missed = rejected.filter(
     ({ causes, trace }) => !causes.some(({ field }) => field === trace.status?.causes?.[0]?.field),
   )
-  const reworded = rejected.filter(
+  const messageMismatches = rejected.filter(
     result => result.message !== result.trace.status?.message && !missed.includes(result),
   )
   const valid = results.filter(isValid)
   const denied = valid.filter(({ trace }) => trace.verdict === 'denied')
-  const percent = (mismatches: number): number => Math.floor(1000 * (1 - mismatches / rejected.length)) / 10
+  const matchPercent = (mismatches: number): number =>
+    Math.floor(1000 * (1 - mismatches / rejected.length)) / 10
   for (const { title, message, trace } of [
     ...denied,
     ...missed,
-    ...(process.env.VALIDATION_MESSAGES ? reworded : []),
+    ...(process.env.VALIDATION_MESSAGES ? messageMismatches : []),
   ])
     console.log(
       `${title}\n  server: ${message.slice(0, 600)}\n  trace:  ${trace.status?.message.slice(0, 600)}`,
     )
   console.log(
-    `${id}: seed ${seed}, ${results.length} writes, ${valid.length} valid, ${rejected.length} rejected with 422, ${missed.length} missed, ${percent(missed.length + reworded.length)}% with the same message`,
+    `${id}: seed ${seed}, ${results.length} writes, ${valid.length} valid, ${rejected.length} rejected with 422, ${missed.length} missed, ${matchPercent(missed.length + messageMismatches.length)}% with the same message`,
   )
-  reportFigure(`${id}-predicted`, percent(missed.length), '%', '>=97')
+  reportFigure(`${id}-predicted`, matchPercent(missed.length), '%', '>=97')
   reportFigure(`${id}-false-denials`, denied.length, 'objects', '0')
   expect(denied.map(({ title }) => title)).toEqual([])
-  expect(percent(missed.length)).toBeGreaterThanOrEqual(97)
-  expect(Math.min(rejected.length, valid.length)).toBeGreaterThan(count / 10)
+  expect(matchPercent(missed.length)).toBeGreaterThanOrEqual(97)
+  expect(Math.min(rejected.length, valid.length)).toBeGreaterThan(mutationCount / 10)
 }
 
 it(

@@ -70,7 +70,7 @@ export class TraceComparer {
   }
 
   async read(manifest: JsonObject, namespace: string): Promise<JsonObject> {
-    const path = `${this.#target(manifest, namespace).path}/${textAt(manifest, 'metadata', 'name')}`
+    const path = `${this.#resolveTarget(manifest, namespace).path}/${textAt(manifest, 'metadata', 'name')}`
     return objectOf(await this.#server.read(path))
   }
 
@@ -78,14 +78,14 @@ export class TraceComparer {
   async compare(
     manifest: JsonObject,
     namespace: string,
-    old: JsonObject | null,
+    oldObject: JsonObject | null,
     dryRun = true,
   ): Promise<Comparison> {
-    const { path } = this.#target(manifest, namespace)
-    const request = this.#request(manifest, namespace, old, dryRun)
+    const { path } = this.#resolveTarget(manifest, namespace)
+    const request = this.#buildRequest(manifest, namespace, oldObject, dryRun)
     const { code, body } = await this.#server.call(
-      old ? 'PUT' : 'POST',
-      old ? `${path}/${request.name}` : path,
+      oldObject ? 'PUT' : 'POST',
+      oldObject ? `${path}/${request.name}` : path,
       {
         body: request.object,
         query: dryRun ? { dryRun: 'All' } : {},
@@ -97,8 +97,8 @@ export class TraceComparer {
 
   /** Sends a manifest as a server-side apply in a dry run, and traces it as a patch. */
   async compareApply(manifest: JsonObject, namespace: string): Promise<readonly [number, Trace]> {
-    const { path } = this.#target(manifest, namespace)
-    const request = this.#request(manifest, namespace, await this.read(manifest, namespace), true)
+    const { path } = this.#resolveTarget(manifest, namespace)
+    const request = this.#buildRequest(manifest, namespace, await this.read(manifest, namespace), true)
     const { code } = await this.#server.call('PATCH', `${path}/${request.name}`, {
       body: request.object,
       type: 'application/apply-patch+yaml',
@@ -107,19 +107,32 @@ export class TraceComparer {
     return [code, traceRequest({ ...request, verb: 'patch' }, this.#cluster)]
   }
 
-  #request(manifest: JsonObject, namespace: string, old: JsonObject | null, dryRun: boolean): TraceRequest {
-    const { group, version, resource, kind, namespaced } = this.#target(manifest, namespace).info
+  #buildRequest(
+    manifest: JsonObject,
+    namespace: string,
+    oldObject: JsonObject | null,
+    dryRun: boolean,
+  ): TraceRequest {
+    const { group, version, resource, kind, namespaced } = this.#resolveTarget(manifest, namespace).info
     const scope = namespaced ? namespace : ''
     const object = { ...manifest, metadata: { ...objectOf(manifest.metadata), namespace: scope } }
     return createRequest({
-      ...(old ? { operation: 'UPDATE', verb: 'update' } : {}),
-      resource: { group, version, resource }, kind: { group, version, kind },
-      namespace: scope, name: textAt(object, 'metadata', 'name'), object, oldObject: old, dryRun,
+      ...(oldObject ? { operation: 'UPDATE', verb: 'update' } : {}),
+      resource: { group, version, resource },
+      kind: { group, version, kind },
+      namespace: scope,
+      name: textAt(object, 'metadata', 'name'),
+      object,
+      oldObject,
+      dryRun,
       user: { username: 'admin', groups: ['system:masters'] },
     })
   }
 
-  #target(manifest: JsonObject, namespace: string): { readonly info: ResourceInfo; readonly path: string } {
+  #resolveTarget(
+    manifest: JsonObject,
+    namespace: string,
+  ): { readonly info: ResourceInfo; readonly path: string } {
     const info = this.findResource(manifest)
     if (info === undefined) throw new Error(`The API server does not serve ${String(manifest.kind)}`)
     const prefix = `/${info.group === '' ? 'api' : 'apis'}/${apiVersionOf(info)}`

@@ -1,6 +1,6 @@
 /** Tests Kyverno and Gatekeeper reports, audits and impact previews on a real API server. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { Impact, OpenState, ViolationsView } from '#shared/ipc/index.ts'
+import type { Impact, StreamSource, ViolationsView } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { runCli } from '../support/cli.ts'
 import { eventually } from './operationsEngine.ts'
@@ -9,7 +9,7 @@ import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 let cluster: Cluster
 let app: WriteHarness
 const signal = new AbortController().signal
-const documents = (objects: readonly object[]): string =>
+const toManifest = (objects: readonly object[]): string =>
   objects.map(item => JSON.stringify(item)).join('\n---\n')
 const object = (
   apiVersion: string,
@@ -38,12 +38,12 @@ function crd(apiVersion: string, kind: string, plural: string, scope = 'Cluster'
   )
 }
 
-const reports = 'wgpolicyk8s.io/v1alpha2'
-const openReports = 'openreports.io/v1alpha1'
-const kyverno = 'policies.kyverno.io/v1'
-const templates = 'templates.gatekeeper.sh/v1'
-const constraints = 'constraints.gatekeeper.sh/v1beta1'
-const names = Array.from({ length: 25 }, (_, index) => `s${index}`)
+const reportsApi = 'wgpolicyk8s.io/v1alpha2'
+const openReportsApi = 'openreports.io/v1alpha1'
+const kyvernoApi = 'policies.kyverno.io/v1'
+const templatesApi = 'templates.gatekeeper.sh/v1'
+const constraintsApi = 'constraints.gatekeeper.sh/v1beta1'
+const serviceNames = Array.from({ length: 25 }, (_, index) => `s${index}`)
 const report = (apiVersion: string, kind: string, namespace: string | undefined, message: string) =>
   object(
     apiVersion,
@@ -56,7 +56,7 @@ const report = (apiVersion: string, kind: string, namespace: string | undefined,
     { namespace },
   )
 const template = (condition: string) =>
-  object(templates, 'ConstraintTemplate', 'owner', {
+  object(templatesApi, 'ConstraintTemplate', 'owner', {
     spec: {
       crd: { spec: { names: { kind: 'Owner' } } },
       targets: [
@@ -68,11 +68,11 @@ const template = (condition: string) =>
     },
   })
 const constraint = (namespaces: readonly string[]) =>
-  object(constraints, 'Owner', 'owners', {
+  object(constraintsApi, 'Owner', 'owners', {
     spec: { match: { namespaces, kinds: [{ apiGroups: [''], kinds: ['Service'] }] } },
     status: {
-      totalViolations: names.length,
-      violations: names.slice(0, 20).map(name => ({
+      totalViolations: serviceNames.length,
+      violations: serviceNames.slice(0, 20).map(name => ({
         group: '',
         version: 'v1',
         kind: 'Service',
@@ -84,7 +84,7 @@ const constraint = (namespaces: readonly string[]) =>
     },
   })
 const policy = (expression: string) =>
-  object(kyverno, 'ValidatingPolicy', 'guard', {
+  object(kyvernoApi, 'ValidatingPolicy', 'guard', {
     spec: {
       matchConstraints: {
         namespaceSelector: { matchLabels: { guarded: 'yes' } },
@@ -96,7 +96,7 @@ const policy = (expression: string) =>
     },
   })
 const exception = object(
-  kyverno,
+  kyvernoApi,
   'PolicyException',
   'skip-s1',
   {
@@ -129,7 +129,7 @@ const service = (name: string, namespace: string) =>
   object('v1', 'Service', name, { spec: { clusterIP: 'None' } }, { namespace })
 
 async function waitFor<Value>(
-  stream: Pick<OpenState<never, Value>, 'take'>,
+  stream: Pick<StreamSource<never, Value>, 'take'>,
   isDone: (value: Value) => boolean,
 ): Promise<Value> {
   let latest: Value | undefined
@@ -159,34 +159,40 @@ afterAll(async () => {
 })
 
 it('starts watching reports only after their CRDs are installed', async () => {
-  const watches = app.engine.watches.openCount
+  const watchCount = app.engine.watches.openCount
   const view = openView(app)
   expect(await waitFor(view, isLoaded)).toMatchObject({ total: 0, hasReports: false, gaps: [] })
-  expect(app.engine.watches.openCount).toBe(watches)
+  expect(app.engine.watches.openCount).toBe(watchCount)
   await cluster.apply(
-    documents([
-      crd(reports, 'PolicyReport', 'policyreports', 'Namespaced'),
-      crd(reports, 'ClusterPolicyReport', 'clusterpolicyreports'),
-      crd(openReports, 'Report', 'reports', 'Namespaced'),
-      crd(openReports, 'ClusterReport', 'clusterreports'),
-      crd(kyverno, 'ValidatingPolicy', 'validatingpolicies'),
-      crd(kyverno, 'PolicyException', 'policyexceptions', 'Namespaced'),
-      namespace('kyverno', 'no'), kyvernoController,
-      crd(templates, 'ConstraintTemplate', 'constrainttemplates'),
-      crd(constraints, 'Owner', 'owner'),
-      namespace('one', 'yes'), namespace('two', 'no'), service('other', 'two'),
-      ...names.map(name => service(name, 'one')),
+    toManifest([
+      crd(reportsApi, 'PolicyReport', 'policyreports', 'Namespaced'),
+      crd(reportsApi, 'ClusterPolicyReport', 'clusterpolicyreports'),
+      crd(openReportsApi, 'Report', 'reports', 'Namespaced'),
+      crd(openReportsApi, 'ClusterReport', 'clusterreports'),
+      crd(kyvernoApi, 'ValidatingPolicy', 'validatingpolicies'),
+      crd(kyvernoApi, 'PolicyException', 'policyexceptions', 'Namespaced'),
+      namespace('kyverno', 'no'),
+      kyvernoController,
+      crd(templatesApi, 'ConstraintTemplate', 'constrainttemplates'),
+      crd(constraintsApi, 'Owner', 'owner'),
+      namespace('one', 'yes'),
+      namespace('two', 'no'),
+      service('other', 'two'),
+      ...serviceNames.map(name => service(name, 'one')),
     ]),
   )
   await cluster.kubectl(['wait', '--for=condition=Established', 'crd', '--all'])
   // The first list of a new kind can fail while its storage initializes. kubectl retries.
   await cluster.kubectl(['get', 'policyexceptions', '--all-namespaces'])
   await cluster.apply(
-    documents([
-      report(reports, 'PolicyReport', 'one', '=same'), report(openReports, 'Report', 'one', '=same'),
-      report(reports, 'PolicyReport', 'two', 'two'), report(reports, 'ClusterPolicyReport', undefined, 'a'),
-      report(openReports, 'ClusterReport', undefined, 'b'),
-      template('not input.review.object.metadata.labels.owner'), constraint(['one']),
+    toManifest([
+      report(reportsApi, 'PolicyReport', 'one', '=same'),
+      report(openReportsApi, 'Report', 'one', '=same'),
+      report(reportsApi, 'PolicyReport', 'two', 'two'),
+      report(reportsApi, 'ClusterPolicyReport', undefined, 'a'),
+      report(openReportsApi, 'ClusterReport', undefined, 'b'),
+      template('not input.review.object.metadata.labels.owner'),
+      constraint(['one']),
       policy('object.metadata.namespace == "one"'),
     ]),
   )
@@ -243,7 +249,7 @@ it.each([
   ['an added namespace label', namespace('two', 'yes'), { denied: 1 }],
   ['a removed namespace label', namespace('one', 'no'), { uncovered: 25 }],
 ])('reviews the impact of %s', async (_, changed, expected) => {
-  const plan = await app.plan(documents([changed]), { method: apply(true) })
+  const plan = await app.plan(toManifest([changed]), { method: apply(true) })
   const stream = app.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined)
   const { effects } = await waitFor<Impact>(stream, ({ state }) => state === 'done')
   stream.close()
@@ -254,8 +260,8 @@ it.each([
 it('lists the rules that were not evaluated for one object, unless the engine reports a result', async () => {
   const { handlers } = app.engine
   const { context } = app
-  const remote = 'http.Get("https://example.invalid").ok'
-  await cluster.apply(documents([policy(remote), template('external_data({})')]))
+  const httpExpression = 'http.Get("https://example.invalid").ok'
+  await cluster.apply(toManifest([policy(httpExpression), template('external_data({})')]))
   const audit = handlers['admission.audit']({ context }, () => undefined)
   await waitFor(audit, ({ state }) => state === 'done')
   const fetchResults = async (name: string, namespace: string) => {
@@ -280,7 +286,9 @@ it('shows reports and forbidden kinds to a user limited to one namespace', async
     roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'cluster-admin' },
     subjects: [{ kind: 'User', name: 'team' }],
   }
-  await cluster.apply(documents([object(`${rbac}/v1`, 'RoleBinding', 'team', binding, { namespace: 'one' })]))
+  await cluster.apply(
+    toManifest([object(`${rbac}/v1`, 'RoleBinding', 'team', binding, { namespace: 'one' })]),
+  )
   const listAsTeam = ['get', 'services', '-n', 'one', '--as=team']
   await eventually('the role is granted', async () => (await cluster.kubectl(listAsTeam)).code === 0)
   const kubeconfig = cluster.userKubeconfig('team')
@@ -313,15 +321,15 @@ it('counts a CronJob with its Job and Pods once in the table, the summary, a pre
     return { ownerReferences: [{ apiVersion: 'batch/v1', kind, name, uid, controller: true }] }
   }
   await cluster.apply(
-    documents([
+    toManifest([
       object('batch/v1', 'CronJob', 'backup', {
         spec: { schedule: '@daily', suspend: true, jobTemplate: job },
       }),
     ]),
   )
-  await cluster.apply(documents([object('batch/v1', 'Job', 'run', job, await ownedBy('CronJob', 'backup'))]))
-  const owned = await ownedBy('Job', 'run')
-  const pods = ['a', 'b'].map(name => object('v1', 'Pod', name, { spec }, owned))
+  await cluster.apply(toManifest([object('batch/v1', 'Job', 'run', job, await ownedBy('CronJob', 'backup'))]))
+  const ownerMetadata = await ownedBy('Job', 'run')
+  const pods = ['a', 'b'].map(name => object('v1', 'Pod', name, { spec }, ownerMetadata))
   const resources = pods.map(({ metadata: { name } }) => ({
     apiVersion: 'v1',
     kind: 'Pod',
@@ -329,7 +337,7 @@ it('counts a CronJob with its Job and Pods once in the table, the summary, a pre
     name,
   }))
   const results = [{ source: 'kyverno', policy: 'pods', result: 'fail', message: 'denied', resources }]
-  await cluster.apply(documents([...pods, object(reports, 'PolicyReport', 'pods', { results })]))
+  await cluster.apply(toManifest([...pods, object(reportsApi, 'PolicyReport', 'pods', { results })]))
 
   const query = { start: 0, count: 10 }
   const cronJob = { kind: 'CronJob', namespace: 'default', name: 'backup' }
@@ -352,21 +360,21 @@ it('counts a CronJob with its Job and Pods once in the table, the summary, a pre
   })
   expect(cli.stdout).toContain('2 findings (1 by top-level owner)')
 
-  for (const [matched, headline] of [
+  for (const [ruleResources, headline] of [
     [['pods'], 'Would deny Pods of 1 existing CronJob'],
     [['pods', 'jobs', 'cronjobs'], 'Would deny 1 existing CronJob'],
   ]) {
     const resourceRules = [
-      { apiGroups: ['', 'batch'], apiVersions: ['v1'], operations: ['CREATE'], resources: matched },
+      { apiGroups: ['', 'batch'], apiVersions: ['v1'], operations: ['CREATE'], resources: ruleResources },
     ]
-    const draft = object(kyverno, 'ValidatingPolicy', 'never', {
+    const draft = object(kyvernoApi, 'ValidatingPolicy', 'never', {
       spec: {
         matchConstraints: { resourceRules },
         autogen: { podControllers: { controllers: ['statefulsets'] } },
         validations: [{ expression: 'false' }],
       },
     })
-    const plan = await app.plan(documents([draft]), { method: apply(true) })
+    const plan = await app.plan(toManifest([draft]), { method: apply(true) })
     const stream = handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined)
     const { effects } = await waitFor<Impact>(stream, ({ state }) => state === 'done')
     stream.close()

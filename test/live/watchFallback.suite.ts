@@ -18,17 +18,17 @@ beforeAll(() => {
 })
 
 const apply = (object: object): Promise<void> => cluster.apply(JSON.stringify(object))
-const put = (namespace: string, name: string, value = ''): Promise<void> =>
+const applyConfigMap = (namespace: string, name: string, value = ''): Promise<void> =>
   apply({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { namespace, name }, data: { value } })
 
 function modeOf({ sources: [source] }: TableFrame): string | undefined {
   return source?.status.phase === 'live' ? (source.status.fallback ?? 'streaming') : source?.status.phase
 }
 
-async function prepare(namespace: string, relay: Relay | 'nginx', test: TestContext): Promise<string> {
+async function setUpGateway(namespace: string, relay: Relay | 'nginx', test: TestContext): Promise<string> {
   if (relay === 'nginx' && findTool('nginx') === undefined) test.skip()
   await apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } })
-  await put(namespace, 'first')
+  await applyConfigMap(namespace, 'first')
   const gateway = await startGateway(cluster, relay)
   test.onTestFinished(gateway.stop)
   return gateway.kubeconfig
@@ -85,54 +85,57 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
     ['nginx', 'nginx', 'polling', 'Falling back to polling'],
     ['buffered', bufferBody, 'polling', 'Falling back to polling'],
     ['no-bookmarks', dropBookmarks, 'listWatch', 'Falling back to list and watch'],
-  ])('keeps views and the CLI current behind the %s proxy', async ([namespace, relay, mode, notice], test) => {
-    const { expect } = test
-    const kubeconfig = await prepare(namespace, relay, test)
-    const output = watchInCli(namespace, kubeconfig, test)
-    const { client, context, modes, until } = await openList(namespace, kubeconfig, test)
-    const ref = { resource: configMaps, namespace, name: 'first' }
-    const object = client.open('objects.watch', { context, ref })
-    const map = client.open('graph.map', { context, scope: { type: 'object', ref }, options: mapOptions })
-    const request = {
-      operation: 'UPDATE',
-      ...ref,
-      subresource: '',
-      object: { type: 'stored' },
-      user: null,
-      assumeWebhooks: 'allow',
-    } as const
-    const views = [
-      client.open('admission.policies', { context }),
-      client.open('admission.webhooks', { context }),
-      client.open('admission.trace', { context, query: request }),
-    ]
-    await until(mode, 1)
-    await expect.poll(output, { timeout }).toContain(notice)
-    await client.open('resources.namespaces', { context }).until(({ names }) => names.includes(namespace))
-    const { groups } = await map.until(({ complete }) => complete, timeout)
-    expect(groups[0]?.nodes).toMatchObject([{ type: 'object', title: 'first' }])
-    // The object view and the CLI have separate watches. Wait until both have the initial version.
-    await object.until(({ revisions }) => revisions.length === 1, timeout)
-    await expect.poll(output, { timeout }).toMatch(/^first /m)
+  ])(
+    'keeps views and the CLI current behind the %s proxy',
+    async ([namespace, relay, mode, notice], test) => {
+      const { expect } = test
+      const kubeconfig = await setUpGateway(namespace, relay, test)
+      const output = watchInCli(namespace, kubeconfig, test)
+      const { client, context, modes, until } = await openList(namespace, kubeconfig, test)
+      const ref = { resource: configMaps, namespace, name: 'first' }
+      const object = client.open('objects.watch', { context, ref })
+      const map = client.open('graph.map', { context, scope: { type: 'object', ref }, options: mapOptions })
+      const request = {
+        operation: 'UPDATE',
+        ...ref,
+        subresource: '',
+        object: { type: 'stored' },
+        user: null,
+        assumeWebhooks: 'allow',
+      } as const
+      const views = [
+        client.open('admission.policies', { context }),
+        client.open('admission.webhooks', { context }),
+        client.open('admission.trace', { context, query: request }),
+      ]
+      await until(mode, 1)
+      await expect.poll(output, { timeout }).toContain(notice)
+      await client.open('resources.namespaces', { context }).until(({ names }) => names.includes(namespace))
+      const { groups } = await map.until(({ complete }) => complete, timeout)
+      expect(groups[0]?.nodes).toMatchObject([{ type: 'object', title: 'first' }])
+      // The object view and the CLI have separate watches. Wait until both have the initial version.
+      await object.until(({ revisions }) => revisions.length === 1, timeout)
+      await expect.poll(output, { timeout }).toMatch(/^first /m)
 
-    await put(namespace, 'second')
-    await put(namespace, 'first', 'changed')
-    for (const added of admissionObjects(`added-${namespace}`)) await apply(added)
-    await until(mode, 2)
-    await expect.poll(output, { timeout }).toContain('second')
-    for (const view of views)
-      await expect.poll(() => JSON.stringify(view.value), { timeout }).toContain(`added-${namespace}`)
-    const { status } = await object.until(({ revisions }) => revisions.length === 2, timeout)
-    expect(status).toEqual(mode === 'polling' ? { phase: 'live', isPolling: true } : { phase: 'live' })
-    await cluster.kubectl(['delete', 'cm', 'second', '-n', namespace])
-    await expect.poll(output, { timeout }).toMatch(/second.*\(deleted\)/)
-    expect(output().match(/^first /gm)).toHaveLength(2)
-    expect(modes).not.toContain('streaming')
-    expect(modes.has('listWatch')).toBe(mode === 'listWatch')
-  })
+      await applyConfigMap(namespace, 'second')
+      await applyConfigMap(namespace, 'first', 'changed')
+      for (const added of admissionObjects(`added-${namespace}`)) await apply(added)
+      await until(mode, 2)
+      await expect.poll(output, { timeout }).toContain('second')
+      for (const view of views)
+        await expect.poll(() => JSON.stringify(view.value), { timeout }).toContain(`added-${namespace}`)
+      const { status } = await object.until(({ revisions }) => revisions.length === 2, timeout)
+      expect(status).toEqual(mode === 'polling' ? { phase: 'live', isPolling: true } : { phase: 'live' })
+      await cluster.kubectl(['delete', 'cm', 'second', '-n', namespace])
+      await expect.poll(output, { timeout }).toMatch(/second.*\(deleted\)/)
+      expect(output().match(/^first /gm)).toHaveLength(2)
+      expect(modes).not.toContain('streaming')
+      expect(modes.has('listWatch')).toBe(mode === 'listWatch')
+    },
+  )
 
   it('waits for a list that takes 12 seconds', async test => {
-    const kubeconfig = await prepare(
+    const kubeconfig = await setUpGateway(
       'slow-pages',
       (upstream, response, url) => {
         const isList = url.pathname.endsWith('/configmaps') && !url.searchParams.has('watch')
@@ -147,7 +150,7 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
   })
 
   it('returns from polling to watching on a server that is only slow', async test => {
-    const kubeconfig = await prepare(
+    const kubeconfig = await setUpGateway(
       'slow',
       (upstream, response, url) => {
         setTimeout(() => passThrough(upstream, response, url), url.searchParams.has('watch') ? 2500 : 0)
@@ -156,17 +159,17 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
     )
     const { until } = await openList('slow', kubeconfig, test)
     await until('listWatch', 1)
-    await put('slow', 'second')
+    await applyConfigMap('slow', 'second')
     test.expect((await until('listWatch', 2)).total).toBe(2)
   })
 
   it('switches to polling when a reconnect goes through a buffering proxy', async test => {
     let relay = passThrough
-    const cuts: (() => void)[] = []
-    const kubeconfig = await prepare(
+    const disconnectors: (() => void)[] = []
+    const kubeconfig = await setUpGateway(
       'moved',
       (upstream, response, url) => {
-        if (url.searchParams.has('watch')) cuts.push(() => response.destroy())
+        if (url.searchParams.has('watch')) disconnectors.push(() => response.destroy())
         relay(upstream, response, url)
       },
       test,
@@ -174,8 +177,8 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
     const { modes, until } = await openList('moved', kubeconfig, test)
     await test.expect.poll(() => modes.has('streaming') || modes.has('listWatch'), { timeout }).toBe(true)
     relay = bufferBody
-    for (const cut of cuts) cut()
-    await put('moved', 'second')
+    for (const disconnect of disconnectors) disconnect()
+    await applyConfigMap('moved', 'second')
     await until('polling', 2)
   })
 })

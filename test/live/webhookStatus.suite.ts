@@ -15,7 +15,7 @@ const resource = {
 const wrongCa = btoa(rootCertificates.slice(-3).join('\n'))
 const sessions = new Map<string, { app: RunningApp; context: string }>()
 const kubectl = (command: string) => sharedCluster().kubectl(command.split(' '))
-const wrongCaCase = (ca: string): string =>
+const manifestWithCa = (ca: string): string =>
   readFileSync('test/cases/window/webhook-wrong-ca.yaml', 'utf8').replaceAll('CA_BUNDLE', ca)
 const createIngress = async (): Promise<string> =>
   (await kubectl('create ingress x --rule=/=x:80 --dry-run=server')).stderr
@@ -78,7 +78,7 @@ beforeAll(async () => {
       webhooks,
     }),
   )
-  await cluster.apply(wrongCaCase(wrongCa))
+  await cluster.apply(manifestWithCa(wrongCa))
   await vi.waitFor(async () => expect(await createIngress()).toContain('x509'), { timeout: 10_000 })
   for (const user of ['admin', 'viewer'] as const) {
     const app = await startGatehouse({ kubeconfig: cluster.userKubeconfig(user) })
@@ -118,25 +118,25 @@ it('tracks the status before and after a wrong CA is fixed, with and without met
     const stream = client.open('admission.findings', { context })
     return expected =>
       stream.until(
-        ({ webhooks, loading }) =>
-          loading === 0 &&
+        ({ webhooks, pendingCount }) =>
+          pendingCount === 0 &&
           webhooks.some(
             ({ id, status, reason }) => id.includes('wrong-ca') && expected.test(`${status} ${reason}`),
           ),
       )
   }
-  const [admin, viewer] = [watchStatus('admin'), watchStatus('viewer')]
-  await admin(/^failing .* since the API server started/)
-  await viewer(/^notVerified/)
+  const [waitForAdminStatus, waitForViewerStatus] = [watchStatus('admin'), watchStatus('viewer')]
+  await waitForAdminStatus(/^failing .* since the API server started/)
+  await waitForViewerStatus(/^notVerified/)
   expect(await runTest('viewer', 'wrong-ca', 'wrong-ca')).toMatchObject({ outcome: 'failed' })
-  await viewer(/^failing certificate signed by unknown authority$/)
+  await waitForViewerStatus(/^failing certificate signed by unknown authority$/)
   expect(await runProblemsCommand()).toMatch(/Ingress changes are blocked.*\n.*signed by unknown authority/)
-  await sharedCluster().apply(wrongCaCase(btoa(sharedCluster().webhook.caPem)))
-  await Promise.all([admin(/^notVerified/), viewer(/^notVerified/)])
+  await sharedCluster().apply(manifestWithCa(btoa(sharedCluster().webhook.caPem)))
+  await Promise.all([waitForAdminStatus(/^notVerified/), waitForViewerStatus(/^notVerified/)])
   await expect.poll(createIngress).toBe('')
   expect(await runProblemsCommand()).not.toContain('Ingress changes are blocked')
   for (const user of sessions.keys()) await runTest(user, 'wrong-ca', 'wrong-ca')
-  await Promise.all([admin(/^working/), viewer(/^working/)])
+  await Promise.all([waitForAdminStatus(/^working/), waitForViewerStatus(/^working/)])
 })
 
 it.each([

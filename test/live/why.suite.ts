@@ -13,7 +13,7 @@ import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()
 const pollOptions = { timeout: 40_000, interval: 200 }
-const cases = join(import.meta.dirname, '../cases')
+const casesFolder = join(import.meta.dirname, '../cases')
 let app: RunningApp
 let context: string
 
@@ -36,7 +36,7 @@ const waitForError = (command: string, expected: string, input = ''): Promise<st
 
 async function readIncident(file: string): Promise<string> {
   const { url = '', caBundle = '' } = sharedCluster().webhook.clientConfig('/')
-  const text = await readFile(join(cases, 'incidents', file), 'utf8')
+  const text = await readFile(join(casesFolder, 'incidents', file), 'utf8')
   return text.replaceAll('@URL@/', url).replaceAll('@CA@', caBundle)
 }
 
@@ -104,7 +104,7 @@ it('finds the CRD for a storedVersions error', async () => {
 
 describe('a Helm release', () => {
   const release = { namespace: 'rel', name: 'probe' }
-  const chart = join(cases, 'engines/helm/chart')
+  const chart = join(casesFolder, 'engines/helm/chart')
   const upgrade = (path = chart): Promise<string> =>
     runHelm(sharedCluster(), [
       'upgrade',
@@ -118,7 +118,7 @@ describe('a Helm release', () => {
       () => '',
       (error: { readonly stderr: string }) => error.stderr,
     )
-  const storage = (revision: number) => ({
+  const releaseSecretRef = (revision: number) => ({
     resource: { group: '', version: 'v1', resource: 'secrets' },
     namespace: 'rel',
     name: `sh.helm.release.v1.probe.v${revision}`,
@@ -131,28 +131,30 @@ describe('a Helm release', () => {
   }
   /** Rewrites revision 2 to simulate an interrupted or older Helm. */
   async function rewriteRevision(status: string, ageMinutes: number, manifest = ''): Promise<void> {
-    const secret = JSON.parse((await kubectl(`get secret -n rel ${storage(2).name} -o=json`)).stdout)
-    const stored = JSON.parse(gunzipSync(Buffer.from(atob(secret.data.release), 'base64')).toString())
-    const info = { ...stored.info, status, last_deployed: new Date(Date.now() - ageMinutes * 60_000) }
-    secret.data.release = btoa(gzipSync(JSON.stringify({ ...stored, info, manifest })).toString('base64'))
+    const secret = JSON.parse((await kubectl(`get secret -n rel ${releaseSecretRef(2).name} -o=json`)).stdout)
+    const storedRelease = JSON.parse(gunzipSync(Buffer.from(atob(secret.data.release), 'base64')).toString())
+    const info = { ...storedRelease.info, status, last_deployed: new Date(Date.now() - ageMinutes * 60_000) }
+    secret.data.release = btoa(
+      gzipSync(JSON.stringify({ ...storedRelease, info, manifest })).toString('base64'),
+    )
     secret.metadata.labels.status = status
     expect((await kubectl('replace -f -', JSON.stringify(secret))).stderr).toBe('')
   }
 
   it('reports drift only after its NetworkPolicies are modified', async () => {
     expect(await upgrade()).toBe('')
-    const stream = app.client.open('helm.resources', { context, storage: storage(1), reveal: false })
-    const drifted = ({ resources }: HelmResources) =>
+    const stream = app.client.open('helm.resources', { context, storage: releaseSecretRef(1), reveal: false })
+    const driftedNames = ({ resources }: HelmResources) =>
       resources.filter(({ drift }) => drift.state !== 'inSync').map(({ name }) => name)
     const first = await stream.until(
       value => !value.isLoading && value.resources.every(({ drift }) => drift.state !== 'loading'),
     )
-    expect(drifted(first)).toEqual([])
+    expect(driftedNames(first)).toEqual([])
     await kubectl(
       'patch -n rel netpol same-namespace --type=merge -p={"spec":{"ingress":[{"from":[{"namespaceSelector":{}}]}]}}',
     )
     await kubectl('patch -n rel netpol deny-all --type=merge -p={"spec":{"ingress":[{}]}}')
-    expect(drifted(await stream.until(value => drifted(value).length === 2))).toEqual([
+    expect(driftedNames(await stream.until(value => driftedNames(value).length === 2))).toEqual([
       'same-namespace',
       'deny-all',
     ])
@@ -160,14 +162,14 @@ describe('a Helm release', () => {
   })
 
   it('shows an object with resource-policy keep as kept', async () => {
-    const smaller = join(home(), 'chart')
-    await cp(chart, smaller, { recursive: true })
-    await writeFile(join(smaller, 'templates/all.yaml'), '')
-    expect(await upgrade(smaller)).toBe('')
+    const emptyChart = join(home(), 'chart')
+    await cp(chart, emptyChart, { recursive: true })
+    await writeFile(join(emptyChart, 'templates/all.yaml'), '')
+    expect(await upgrade(emptyChart)).toBe('')
     const { changes } = await app.client.call('helm.diff', {
       context,
-      before: storage(1),
-      after: storage(2),
+      before: releaseSecretRef(1),
+      after: releaseSecretRef(2),
       reveal: false,
     })
     expect(changes.filter(({ change }) => change === 'kept')).toMatchObject([

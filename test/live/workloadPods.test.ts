@@ -15,7 +15,7 @@ interface TraceJson {
   readonly pods?: TraceJson
 }
 
-const cases = join(import.meta.dirname, '../cases/trace')
+const casesFolder = join(import.meta.dirname, '../cases/trace')
 const pollOptions = { timeout: 90_000, interval: 500 }
 let cluster: Cluster
 
@@ -24,7 +24,7 @@ function cli(args: readonly string[], objects: readonly object[] = [], kubeconfi
   return runCli([...args, '--kubeconfig', kubeconfig], { home: cluster.dir, input })
 }
 
-async function traces(
+async function runTrace(
   args: readonly string[],
   objects: readonly object[] = [],
 ): Promise<readonly TraceJson[]> {
@@ -108,7 +108,7 @@ const objects = scenarios.map(({ object }) => object)
 
 beforeAll(async () => {
   cluster = await startCluster()
-  await kubectl(['apply', '-f', join(cases, 'setup.yaml')])
+  await kubectl(['apply', '-f', join(casesFolder, 'setup.yaml')])
   await kubectl(['create', '-f', '-'], admissionSetup(cluster.webhook.clientConfig('/deny')))
   const probe = async (namespace: string, text: string): Promise<void> => {
     const args = ['run', 'probe', '-n', namespace, '--image=app:latest', '--dry-run=server']
@@ -122,7 +122,7 @@ beforeAll(async () => {
 afterAll(() => cluster?.stop())
 
 describe('a workload whose Pods will be denied', () => {
-  const file = (name: string): string => join(cases, 'workloads', `${name}.yaml`)
+  const file = (name: string): string => join(casesFolder, 'workloads', `${name}.yaml`)
 
   it.each([
     ['by-policy', 'pods need a team label'],
@@ -141,7 +141,7 @@ describe('a workload whose Pods will be denied', () => {
   it('by-webhook reports the webhook, and a dry run shows that it is unreachable', async () => {
     const { code, stdout } = await cli(['trace', '-f', file('by-webhook'), '--fail-on-pods'])
     expect([code, stdout]).toEqual([3, expect.stringContaining('Depends on pods.guard.example.com.')])
-    const [trace] = await traces(['-f', file('by-webhook'), '--dry-run'])
+    const [trace] = await runTrace(['-f', file('by-webhook'), '--dry-run'])
     expect(trace?.pods).toMatchObject({
       verdict: 'denied',
       status: {
@@ -169,60 +169,68 @@ describe('a workload whose Pods will be denied', () => {
 })
 
 describe('documents that depend on earlier ones', () => {
-  const verdicts = (all: readonly TraceJson[]): readonly string[] => all.map(({ verdict }) => verdict)
+  const verdicts = (results: readonly TraceJson[]): readonly string[] => results.map(({ verdict }) => verdict)
 
   it.each([
     ['namespace', ['allowed', 'allowed']],
     ['definition', ['allowed', 'allowed']],
     ['policy', ['allowed', 'allowed', 'denied']],
   ])('traces the documents of %s.yaml in order', async (name, expected) => {
-    const args = ['-f', join(cases, 'several', `${name}.yaml`)]
-    const created = await traces(args)
-    const applied = await traces([...args, '--operation=patch'])
-    const checked = await traces([...args, '--dry-run'])
-    expect([created, applied, checked].map(verdicts)).toEqual([expected, expected, expected])
-    expect(checked.at(-1)?.isDryRunSkipped).toBe(true)
+    const args = ['-f', join(casesFolder, 'several', `${name}.yaml`)]
+    const created = await runTrace(args)
+    const applied = await runTrace([...args, '--operation=patch'])
+    const dryRunTraces = await runTrace([...args, '--dry-run'])
+    expect([created, applied, dryRunTraces].map(verdicts)).toEqual([expected, expected, expected])
+    expect(dryRunTraces.at(-1)?.isDryRunSkipped).toBe(true)
   })
 
-  const core = (kind: string, name: string, fields: object = {}, metadata: object = {}) => ({
+  const coreObject = (kind: string, name: string, fields: object = {}, metadata: object = {}) => ({
     apiVersion: 'v1',
     kind,
     metadata: { name, ...(kind === 'Namespace' ? {} : { namespace: 'new' }), ...metadata },
     ...fields,
   })
   const pod = (name: string, spec: object = {}) =>
-    core('Pod', name, { spec: { containers: [{ name: 'a', image: 'a:1' }], ...spec } })
+    coreObject('Pod', name, { spec: { containers: [{ name: 'a', image: 'a:1' }], ...spec } })
   const app = workload('Deployment', { name: 'app', namespace: 'new', spec: { serviceAccountName: 'robot' } })
 
   it('accounts for ServiceAccounts and quota usage from earlier documents', async () => {
-    const all = await traces(
+    const results = await runTrace(
       ['-f', '-'],
       [
-        core('Namespace', 'new'),
-        core('ResourceQuota', 'two', { spec: { hard: { pods: '2' } } }),
+        coreObject('Namespace', 'new'),
+        coreObject('ResourceQuota', 'two', { spec: { hard: { pods: '2' } } }),
         pod('early', { serviceAccountName: 'robot' }),
-        core('ServiceAccount', 'robot'),
+        coreObject('ServiceAccount', 'robot'),
         pod('first', { serviceAccountName: 'robot' }),
         pod('second'),
         pod('third'),
       ],
     )
-    expect(verdicts(all)).toEqual(['allowed', 'allowed', 'denied', 'allowed', 'allowed', 'allowed', 'denied'])
-    expect(all.at(-1)?.status?.message).toContain('used: pods=2, limited: pods=2')
+    expect(verdicts(results)).toEqual([
+      'allowed',
+      'allowed',
+      'denied',
+      'allowed',
+      'allowed',
+      'allowed',
+      'denied',
+    ])
+    expect(results.at(-1)?.status?.message).toContain('used: pods=2, limited: pods=2')
   })
 
   it('ignores earlier documents that were denied', async () => {
-    const invalid = core('Namespace', 'new', {}, { labels: { 'not a key': 'x' } })
-    const all = await traces(['-f', '-'], [invalid, core('ConfigMap', 'a')])
-    expect(all.map(({ status }) => status?.code)).toEqual([422, 404])
+    const invalid = coreObject('Namespace', 'new', {}, { labels: { 'not a key': 'x' } })
+    const results = await runTrace(['-f', '-'], [invalid, coreObject('ConfigMap', 'a')])
+    expect(results.map(({ status }) => status?.code)).toEqual([422, 404])
   })
 
   it('lets diff see the namespace and ServiceAccount in the same manifests', async () => {
     const complete = await cli(
       ['diff', '-f', '-'],
-      [app, core('Namespace', 'new'), core('ServiceAccount', 'robot')],
+      [app, coreObject('Namespace', 'new'), coreObject('ServiceAccount', 'robot')],
     )
-    const partial = await cli(['diff', '-f', '-'], [app, core('Namespace', 'new')])
+    const partial = await cli(['diff', '-f', '-'], [app, coreObject('Namespace', 'new')])
     expect([complete.code, complete.stderr.includes('Pods')], complete.stderr).toEqual([1, false])
     expect(partial.stderr).toContain('serviceaccount "robot" not found')
   })
@@ -230,8 +238,8 @@ describe('documents that depend on earlier ones', () => {
 
 // Runs last, because the controllers keep retrying these workloads.
 describe('Pod verdicts and the real controllers', () => {
-  let predicted: readonly TraceJson[]
-  let checked: readonly TraceJson[]
+  let predictedTraces: readonly TraceJson[]
+  let dryRunTraces: readonly TraceJson[]
   let events: readonly unknown[] = []
   let pods: readonly unknown[] = []
   const findFailure = (name: string): string =>
@@ -243,14 +251,24 @@ describe('Pod verdicts and the real controllers', () => {
     pods.find(pod => textAt(pod, 'metadata', 'labels', 'workload') === name)
 
   beforeAll(async () => {
-    predicted = await traces(['-f', '-'], objects)
-    checked = await traces(['-f', '-', '--dry-run'], objects)
+    predictedTraces = await runTrace(['-f', '-'], objects)
+    dryRunTraces = await runTrace(['-f', '-', '--dry-run'], objects)
     await kubectl(['create', '-f', '-'], objects)
     // A CronJob that has missed a schedule starts its Job at once.
-    const missed = { lastScheduleTime: new Date(Date.now() - 120_000).toISOString().replace(/\.\d+/, '') }
+    const overdueStatus = {
+      lastScheduleTime: new Date(Date.now() - 120_000).toISOString().replace(/\.\d+/, ''),
+    }
     const cronJobs = objects.filter(({ kind }) => kind === 'CronJob')
     await kubectl(
-      ['patch', '-f', '-', '--subresource=status', '--type=merge', '-p', JSON.stringify({ status: missed })],
+      [
+        'patch',
+        '-f',
+        '-',
+        '--subresource=status',
+        '--type=merge',
+        '-p',
+        JSON.stringify({ status: overdueStatus }),
+      ],
       cronJobs,
     )
     await vi.waitUntil(async () => {
@@ -264,25 +282,27 @@ describe('Pod verdicts and the real controllers', () => {
 
   const withoutPodName = (message: string): string =>
     message.replace(/pods "[^"]*"/, 'pods').replace(/\s+/g, ' ')
-  const indexed = scenarios.map((item, index) => ({ ...item, index }))
+  const indexedScenarios = scenarios.map((item, index) => ({ ...item, index }))
 
-  it.each(indexed.filter(({ cause }) => cause !== 'none'))(
+  it.each(indexedScenarios.filter(({ cause }) => cause !== 'none'))(
     "predicts the controller's error for a $kind blocked by $cause",
     ({ cause, object, index }) => {
-      const reported = withoutPodName(findFailure(object.metadata.name))
+      const controllerError = withoutPodName(findFailure(object.metadata.name))
       // A webhook's response is known only from a dry run.
-      if (cause === 'webhook') expect(predicted[index]?.pods?.verdict).toBe('unknown')
-      for (const trace of cause === 'webhook' ? [checked[index]] : [predicted[index], checked[index]]) {
+      if (cause === 'webhook') expect(predictedTraces[index]?.pods?.verdict).toBe('unknown')
+      for (const trace of cause === 'webhook'
+        ? [dryRunTraces[index]]
+        : [predictedTraces[index], dryRunTraces[index]]) {
         expect([trace?.verdict, trace?.pods?.verdict]).toEqual(['allowed', 'denied'])
-        expect(reported).toContain(withoutPodName(trace?.pods?.status?.message ?? 'no status'))
+        expect(controllerError).toContain(withoutPodName(trace?.pods?.status?.message ?? 'no status'))
       }
     },
   )
 
-  it.each(indexed.filter(({ cause }) => cause === 'none'))(
+  it.each(indexedScenarios.filter(({ cause }) => cause === 'none'))(
     'builds the Pod of a $kind like its controller',
     async ({ object, index }) => {
-      const shape = (pod: unknown): object => ({
+      const summarizePod = (pod: unknown): object => ({
         labels: Object.keys(objectOf(at(pod, 'metadata', 'labels')))
           .filter(key => !key.startsWith('topology.'))
           .sort(),
@@ -295,9 +315,14 @@ describe('Pod verdicts and the real controllers', () => {
         tolerations: at(pod, 'spec', 'tolerations'),
         env: at(listAt(pod, 'spec', 'containers')[0], 'env'),
       })
-      expect([predicted[index]?.pods?.verdict, checked[index]?.pods?.verdict]).toEqual(['allowed', 'allowed'])
-      expect(shape(predicted[index]?.pods?.object)).toEqual(shape(findPod(object.metadata.name)))
-      const account = predicted[index]?.pods?.request.user.username.split(':').at(-1)
+      expect([predictedTraces[index]?.pods?.verdict, dryRunTraces[index]?.pods?.verdict]).toEqual([
+        'allowed',
+        'allowed',
+      ])
+      expect(summarizePod(predictedTraces[index]?.pods?.object)).toEqual(
+        summarizePod(findPod(object.metadata.name)),
+      )
+      const account = predictedTraces[index]?.pods?.request.user.username.split(':').at(-1)
       await kubectl(['get', 'clusterrolebinding', `system:controller:${account}`])
     },
   )

@@ -139,8 +139,8 @@ it('reports field manager conflicts and supports forcing, omitting or releasing 
   expect((await app.waitForRun(await app.send(replanned))).phase).toBe('done')
   // Releasing ownership must not remove the field.
   const released = await app.plan(deployment('contested', 'nginx:3', 5), { release: replicas })
-  const done = await app.waitForRun(await app.send(released))
-  expect(done.phase).toBe('done')
+  const releaseRun = await app.waitForRun(await app.send(released))
+  expect(releaseRun.phase).toBe('done')
   expect((await app.get(ref(deployments, 'contested'))).spec).toMatchObject({ replicas: 5 })
 })
 
@@ -149,9 +149,9 @@ it('never overwrites a value that changed after the review, but tolerates unrela
   const manifest = deployment('watched', 'nginx:1', 3)
   const patch = (text: string) =>
     cluster.kubectl(['patch', 'deployment', 'watched', '--field-manager=other', '-p', text])
-  const reviewed = await app.plan(manifest, { method: apply(true) })
+  const reviewedPlan = await app.plan(manifest, { method: apply(true) })
   await patch('{"spec":{"replicas":7}}')
-  const rejected = await app.waitForRun(await app.send(reviewed))
+  const rejected = await app.waitForRun(await app.send(reviewedPlan))
   expect(rejected.steps[0]).toMatchObject({
     phase: 'failed',
     error: { reason: 'ChangedSince', message: expect.stringContaining('spec.replicas') as string },
@@ -175,8 +175,8 @@ it('applies only the edited fields, and removes deleted fields regardless of the
   expect(text).toContain('a: "1"')
   const edited = text.replace('a: "1"', 'a: "9"').replace('  b: "2"\n', '')
   await handlers['writes.saveDraft']({ id, text: edited }, signal)
-  const request = await app.plan(edited, { draft: id })
-  expect(request.steps[0]?.conflicts.map(({ field }) => field)).toEqual(['data.a', 'data.b'])
+  const unforcedPlan = await app.plan(edited, { draft: id })
+  expect(unforcedPlan.steps[0]?.conflicts.map(({ field }) => field)).toEqual(['data.a', 'data.b'])
   const plan = await app.plan(edited, { draft: id, method: apply(true) })
   expect(plan.steps).toMatchObject([{ method: 'PUT', conflicts: [{ field: 'data.a' }, { field: 'data.b' }] }])
   expect(plan.steps[0]?.changes.map(({ field, kind, cause }) => [field, kind, cause.by])).toEqual([
@@ -221,7 +221,7 @@ it('reports immutable fields with their old and new values', async () => {
   await app.write(deployment('fixed', 'nginx:1', 1))
   const text = deployment('fixed', 'nginx:1', 1).replaceAll('app: fixed', 'app: other')
   const [step] = (await app.plan(text)).steps
-  expect(step?.immutable).toEqual([
+  expect(step?.immutableChanges).toEqual([
     { field: 'spec.selector', before: 'matchLabels:\n  app: fixed', after: 'matchLabels:\n  app: other' },
   ])
   expect(step?.problem?.message).toMatch(/Cannot change immutable fields: spec.selector/)
@@ -250,7 +250,7 @@ spec:
   const { handlers } = app.engine
   const { context } = app
   const counter = ref({ group: 'example.com', version: 'v1', resource: 'counters' }, 'c')
-  const stored = async () =>
+  const readStoredFields = async () =>
     (await cluster.kubectl(['get', 'counter', 'c', '-o', 'jsonpath={.count} {.ids} {.mixed}'])).stdout
   const view = handlers['objects.watch']({ context, ref: counter }, () => undefined)
   for (const method of [apply(), { type: 'replace' } as const]) {
@@ -262,11 +262,15 @@ spec:
       { field: 'mixed' },
     ])
     const run = await app.waitForRun(await app.send(plan))
-    expect(await stored()).toBe('9007199254740992 [9223372036854775807] [-9223372036854775807,"two"]')
-    await app.waitForRun(
-      await app.send(await handlers['writes.undo']({ entries: [run.steps[0]?.entry ?? ''] }, signal)),
+    expect(await readStoredFields()).toBe(
+      '9007199254740992 [9223372036854775807] [-9223372036854775807,"two"]',
     )
-    expect(await stored()).toBe('9007199254740993 [9223372036854775807] [-9223372036854775807,"one"]')
+    await app.waitForRun(
+      await app.send(await handlers['writes.undo']({ entries: [run.steps[0]?.entryId ?? ''] }, signal)),
+    )
+    expect(await readStoredFields()).toBe(
+      '9007199254740993 [9223372036854775807] [-9223372036854775807,"one"]',
+    )
     await eventually('the view shows the exact value', () => view.take()?.object?.count === 9007199254740993n)
   }
   view.close()
@@ -301,8 +305,8 @@ it('plans and sends create, replace and all three patch types', async () => {
 it('undoes a write from history, keeps later changes and stores no Secret data on disk', async () => {
   const { handlers } = app.engine
   const latestEntry = async () => {
-    const request = { search: '', context: app.context, from: 0, count: 1 }
-    const [entry] = (await handlers['writes.history'](request, signal)).entries
+    const unforcedPlan = { search: '', context: app.context, from: 0, count: 1 }
+    const [entry] = (await handlers['writes.history'](unforcedPlan, signal)).entries
     if (entry === undefined) throw new Error('the history is empty')
     return entry
   }
@@ -320,9 +324,9 @@ it('undoes a write from history, keeps later changes and stores no Secret data o
   })
   await cluster.kubectl(['patch', 'configmap', 'undone', '--type=merge', '-p', '{"data":{"z":"theirs"}}'])
   // An unrelated change after the review does not block the undo.
-  const reviewed = await handlers['writes.undo']({ entries: [(await latestEntry()).id] }, signal)
+  const reviewedPlan = await handlers['writes.undo']({ entries: [(await latestEntry()).id] }, signal)
   await cluster.kubectl(['annotate', 'configmap', 'undone', 'note=unrelated'])
-  expect((await app.waitForRun(await app.send(reviewed))).phase).toBe('done')
+  expect((await app.waitForRun(await app.send(reviewedPlan))).phase).toBe('done')
   const undone = await app.get(ref(configMaps, 'undone'))
   expect([undone.data, undone.metadata.annotations]).toEqual([
     { a: '1', b: '1', z: 'theirs' },
@@ -367,13 +371,13 @@ it('plans but never writes in a read-only context, and enforces typed confirmati
   const { handlers } = app.engine
   const text = configMap('guarded', { a: '1' })
   await handlers['settings.change']({ confirmTyping: ['*'] }, signal)
-  const typed = await app.plan(text)
-  expect(typed.confirmation?.text).toBeTruthy()
-  await expect(app.send(typed, { typed: 'something else' })).rejects.toThrow(/type/)
-  const ready = await app.plan(text)
+  const guardedPlan = await app.plan(text)
+  expect(guardedPlan.confirmation?.text).toBeTruthy()
+  await expect(app.send(guardedPlan, { typed: 'something else' })).rejects.toThrow(/type/)
+  const earlierPlan = await app.plan(text)
   await handlers['settings.change']({ confirmTyping: [], protectedIds: [app.context] }, signal)
   // The context became read-only after planning, so the write fails when it is sent.
-  const run = await app.waitForRun(await app.send(ready))
+  const run = await app.waitForRun(await app.send(earlierPlan))
   expect(run.steps[0]).toMatchObject({ phase: 'failed', error: { reason: 'ProtectedContext' } })
   const plan = await app.plan(text)
   expect(plan).toMatchObject({ isReadOnly: true, canSend: false })
@@ -405,16 +409,16 @@ kind: Service
 metadata: { name: labeled }
 spec: { selector: { app: a, tier: b }, ports: [{ port: 80 }] }
 `
-  const causes = async () => {
+  const planCauses = async () => {
     const [step] = (await app.plan(text)).steps
     return new Map(step?.changes.map(({ field, cause }) => [field, `${cause.by}: ${cause.text}`]))
   }
   // The API server and the engine each learn of the policy from their own watch.
   await eventually(
     'the change is attributed to the policy',
-    async () => (await causes()).get('metadata.labels') === 'admission: policy team-label',
+    async () => (await planCauses()).get('metadata.labels') === 'admission: policy team-label',
   )
-  const causeByField = await causes()
+  const causeByField = await planCauses()
   expect(causeByField.get('metadata.labels')).toBe('admission: policy team-label')
   expect(causeByField.get('spec.selector')).toBe('mine: your change')
   expect(causeByField.get('spec.type')).toMatch(/^defaulting/)
@@ -438,10 +442,10 @@ it('flags a status edit as ignored, then writes and undoes it through the status
   const status = 'status: {conditions: [{type: Checked, status: "True"}]}'
   const { handlers } = app.engine
   const { id: draft } = await handlers['writes.openDraft']({ context: app.context, ref: target }, signal)
-  const { text: opened } = app.getDraft(draft)
-  expect((await app.plan(opened, { draft })).steps).toMatchObject([{ isStatusIgnored: false }])
+  const { text: originalText } = app.getDraft(draft)
+  expect((await app.plan(originalText, { draft })).steps).toMatchObject([{ isStatusIgnored: false }])
 
-  const text = `${opened}${status}\n`
+  const text = `${originalText}${status}\n`
   expect((await app.plan(text, { draft })).steps).toMatchObject([{ isStatusIgnored: true, conflicts: [] }])
   const patch = { draft, method: { type: 'patch', patchType: 'merge' } } as const
   expect((await app.plan(status, patch)).steps).toMatchObject([{ isStatusIgnored: true }])
@@ -450,7 +454,7 @@ it('flags a status edit as ignored, then writes and undoes it through the status
   expect((await app.get(target)).status).toMatchObject({ conditions: [{ type: 'Checked' }] })
   expect(app.getDraft(draft).state).toBe('open')
 
-  const entries = run.steps.flatMap(({ entry }) => entry ?? [])
+  const entries = run.steps.flatMap(({ entryId }) => entryId ?? [])
   await app.waitForRun(await app.send(await handlers['writes.undo']({ entries }, signal)))
   expect((await app.get(target)).status).toEqual({ phase: 'Active' })
 })

@@ -16,9 +16,9 @@ import { sharedCluster } from './sharedCluster.ts'
 import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 const seed = Number(process.env.APPLY_SEED ?? 20_260)
-const count = Number(process.env.APPLY_COUNT ?? (isSoak ? 80 : 16))
+const editCount = Number(process.env.APPLY_COUNT ?? (isSoak ? 80 : 16))
 /** Each object is edited at least twice, so that it has several managers. */
-const objectCount = count < 80 ? 2 * kinds.length : 40
+const objectCount = editCount < 80 ? 2 * kinds.length : 40
 const signal = new AbortController().signal
 
 let cluster: Cluster
@@ -27,7 +27,9 @@ let app: WriteHarness
 const toYaml = (...objects: readonly object[]): string =>
   objects.map(object => printYaml(object)).join('---\n')
 const coreObject = (kind: string, name: string, fields: object = {}, metadata: object = {}) => ({
-  apiVersion: 'v1', kind, metadata: { name, ...metadata },
+  apiVersion: 'v1',
+  kind,
+  metadata: { name, ...metadata },
   ...fields,
 })
 const ref = (name: string, resource = 'configmaps'): ObjectRef => ({
@@ -41,7 +43,7 @@ const sendAndWait = async (plan: Plan) => app.waitForRun(await app.send(plan))
 const openDraft = async (target: ObjectRef | null, text?: string) =>
   (await app.engine.handlers['writes.openDraft']({ context: app.context, ref: target, text }, signal)).id
 const planUndo = ({ steps }: Run) =>
-  app.engine.handlers['writes.undo']({ entries: steps.flatMap(({ entry }) => entry ?? []) }, signal)
+  app.engine.handlers['writes.undo']({ entries: steps.flatMap(({ entryId }) => entryId ?? []) }, signal)
 const planRetry = ({ id }: Run) => app.engine.handlers['writes.planRetry']({ run: id }, signal)
 const causesByField = ({ steps }: Plan) =>
   Object.fromEntries(steps[0]?.changes.map(({ field, cause }) => [field, cause.text]) ?? [])
@@ -73,9 +75,11 @@ async function runRandomEdit(
   await app.write(toYaml(generate(random, target.name)), asManager(random.pick(managers)))
   const draft = await openDraft(target)
   // Half of the edits only add or change fields. The others replace the whole content.
-  const other = toYaml(generate(random, target.name))
-  const added = random.isOneIn(2) ? (await app.plan(other, asManager('preview'))).steps[0]?.result : null
-  const text = added ? toYaml(withoutServerFields(added)) : other
+  const newManifest = toYaml(generate(random, target.name))
+  const mergedObject = random.isOneIn(2)
+    ? (await app.plan(newManifest, asManager('preview'))).steps[0]?.result
+    : null
+  const text = mergedObject ? toYaml(withoutServerFields(mergedObject)) : newManifest
   const expected = await dryRunPut(text)
   const plan = await app.plan(text, { draft, method: apply(true) })
   const run = await sendAndWait(plan)
@@ -92,28 +96,30 @@ async function runRandomEdit(
 }
 
 it('stores an edited object as written and as previewed, regardless of field ownership', {
-  timeout: 300_000 + count * 1000,
+  timeout: 300_000 + editCount * 1000,
 }, async () => {
   const edits: Awaited<ReturnType<typeof runRandomEdit>>[] = []
-  for (let from = 0; from < count; from += kinds.length)
+  for (let from = 0; from < editCount; from += kinds.length)
     edits.push(...(await Promise.all(kinds.map((_, offset) => runRandomEdit(from + offset)))))
   const succeeded = edits.filter(({ errors }) => errors.length === 0)
   reportFigure('writes.edits', `${succeeded.length}/${edits.length}`, `edits from seed ${seed}`, 'all')
   expect(edits.flatMap(({ errors }) => errors).slice(0, 3)).toEqual([])
   for (const expectedMethod of ['PATCH', 'PUT'])
     expect(edits.filter(({ method }) => method === expectedMethod).length, expectedMethod).toBeGreaterThan(
-      count / 4,
+      editCount / 4,
     )
 })
 
 it('a conflict resolution applies to one field of one object, even if the key contains dots', async () => {
   const path = ['data', 'app.example.com']
-  const both = (value: string) =>
+  const twoConfigMaps = (value: string) =>
     toYaml(
-      ...['omitted', 'forced'].map(name => coreObject('ConfigMap', name, { data: { 'app.example.com': value } })),
+      ...['omitted', 'forced'].map(name =>
+        coreObject('ConfigMap', name, { data: { 'app.example.com': value } }),
+      ),
     )
-  await app.write(both('theirs'), asManager('other'))
-  await app.write(both('mine'), { method: apply(true), leave: [{ ref: ref('omitted'), path }] })
+  await app.write(twoConfigMaps('theirs'), asManager('other'))
+  await app.write(twoConfigMaps('mine'), { method: apply(true), leave: [{ ref: ref('omitted'), path }] })
   expect((await app.get(ref('omitted'))).data).toEqual({ 'app.example.com': 'theirs' })
   expect((await app.get(ref('forced'))).data).toEqual({ 'app.example.com': 'mine' })
 })
@@ -124,12 +130,12 @@ it('omits, releases and removes different fields in one edit', async () => {
     asManager('other'),
   )
   await app.write(toYaml(coreObject('ConfigMap', 'three', { data: { b: '1' } })))
-  const at = (key: string) => [{ ref: ref('three'), path: ['data', key] }]
+  const fieldAt = (key: string) => [{ ref: ref('three'), path: ['data', key] }]
   const options = {
     draft: await openDraft(ref('three')),
     method: apply(true),
-    leave: at('a'),
-    release: at('b'),
+    leave: fieldAt('a'),
+    release: fieldAt('b'),
   }
   const run = await app.write(toYaml(coreObject('ConfigMap', 'three', { data: { b: '2' } })), options)
   expect(phasesOf(run)).toEqual(['done', 'done'])
@@ -153,17 +159,23 @@ it('does not recreate an object that was deleted after the review', async () => 
 
 it('keeps merging other fields and blocks sending while a conflict is unresolved', async () => {
   const { handlers } = app.engine
-  const busy = (contested: string, tick: string) =>
+  const busyManifest = (contested: string, tick: string) =>
     toYaml(coreObject('ConfigMap', 'busy', { data: { contested, tick } }, { namespace: 'default' }))
-  await app.write(busy('base', 't0'), asManager('other'))
+  await app.write(busyManifest('base', 't0'), asManager('other'))
   const id = await openDraft(ref('busy'))
-  let text = busy('mine', 't0')
+  let text = busyManifest('mine', 't0')
   for (const tick of ['t1', 't2']) {
-    await app.write(busy('theirs', tick), asManager('other'))
+    await app.write(busyManifest('theirs', tick), asManager('other'))
     const { edits, conflicts, resourceVersion } = await handlers['writes.rebase']({ id, text }, signal)
     text = applyEdits(text, edits)
-    expect([text, conflicts.map(({ field }) => field)]).toEqual([busy('mine', tick), ['data.contested']])
-    await handlers['writes.rebased']({ id, text, resourceVersion, undecided: [['data', 'contested']] }, signal)
+    expect([text, conflicts.map(({ field }) => field)]).toEqual([
+      busyManifest('mine', tick),
+      ['data.contested'],
+    ])
+    await handlers['writes.rebased'](
+      { id, text, resourceVersion, undecided: [['data', 'contested']] },
+      signal,
+    )
   }
   expect((await app.plan(text, { draft: id, method: apply(true) })).canSend).toBe(false)
 })
@@ -207,11 +219,11 @@ it('skips invalid documents without blocking others, and keeps text typed after 
 })
 
 it('a retried edit keeps a concurrent change, is sent only once and discards its draft', async () => {
-  const shared = (data: object) => toYaml(coreObject('ConfigMap', 'shared', { data }))
-  await app.write(shared({ a: 'old' }))
+  const sharedManifest = (data: object) => toYaml(coreObject('ConfigMap', 'shared', { data }))
+  await app.write(sharedManifest({ a: 'old' }))
   const draft = await openDraft(ref('shared'))
-  const first = await app.plan(shared({ a: 'mine' }), { draft })
-  await app.write(shared({ a: 'old', c: 'theirs' }))
+  const first = await app.plan(sharedManifest({ a: 'mine' }), { draft })
+  await app.write(sharedManifest({ a: 'old', c: 'theirs' }))
   const run = await sendAndWait(first)
   expect(run.steps).toMatchObject([{ error: { reason: 'ChangedSince' } }])
   const [retry, other] = [await planRetry(run), await planRetry(run)]
@@ -248,7 +260,9 @@ const hook = (name: string, path: string, labels: object) => ({
   metadata: { name },
   webhooks: [
     {
-      name: `${name}.example.com`, sideEffects: 'None', admissionReviewVersions: ['v1'],
+      name: `${name}.example.com`,
+      sideEffects: 'None',
+      admissionReviewVersions: ['v1'],
       clientConfig: cluster.webhook.clientConfig(path),
       objectSelector: { matchLabels: labels },
       rules: [{ apiGroups: [''], apiVersions: ['v1'], resources: ['*'], operations: ['CREATE', 'UPDATE'] }],

@@ -40,8 +40,14 @@ export async function startWriteHarness(kubeconfig: string, existingHome?: strin
   const plan: WriteHarness['plan'] = (text, overrides = {}) =>
     handlers['writes.plan'](
       {
-        context, text, draft: null, method: apply(), namespace: 'default',
-        fieldValidation: 'Strict', leave: [], ...overrides,
+        context,
+        text,
+        draft: null,
+        method: apply(),
+        namespace: 'default',
+        fieldValidation: 'Strict',
+        leave: [],
+        ...overrides,
       },
       signal,
     )
@@ -61,7 +67,13 @@ export async function startWriteHarness(kubeconfig: string, existingHome?: strin
     return getRun(id)
   }
   return {
-    engine, context, home, plan, send, getRun, waitForRun,
+    engine,
+    context,
+    home,
+    plan,
+    send,
+    getRun,
+    waitForRun,
     write: async (text, overrides) => waitForRun(await send(await plan(text, overrides))),
     getDraft: id => {
       const stream = handlers['writes.draft']({ id }, () => undefined)

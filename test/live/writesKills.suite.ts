@@ -43,8 +43,15 @@ interface KillPoint {
 
 function createKillPoints(count: number, random: () => number): readonly KillPoint[] {
   return Array.from({ length: count }, (_, index) => {
-    const key = 1 + Math.floor(random() * keystrokeCount)
-    const markers = ['planned', 'sent', `typed ${key}`, `saved ${key}`, 'in flight', `typed ${key}`]
+    const keystroke = 1 + Math.floor(random() * keystrokeCount)
+    const markers = [
+      'planned',
+      'sent',
+      `typed ${keystroke}`,
+      `saved ${keystroke}`,
+      'in flight',
+      `typed ${keystroke}`,
+    ]
     const after = markers[index % markers.length] ?? 'sent'
     return { after, delayMs: Math.floor(random() * 12), isInFlight: after === 'in flight' }
   })
@@ -56,7 +63,7 @@ async function runUntilKilled(
   home: string,
   name: string,
   killPoint: KillPoint,
-): Promise<{ readonly saved: number; readonly typed: number; readonly lines: readonly string[] }> {
+): Promise<{ readonly savedCount: number; readonly typedCount: number; readonly lines: readonly string[] }> {
   const lines: string[] = []
   const child: ChildProcess = spawn(
     process.execPath,
@@ -71,9 +78,9 @@ async function runUntilKilled(
     if (line === killPoint.after) setTimeout(() => child.kill('SIGKILL'), killPoint.delayMs)
   })
   await closed
-  const last = (prefix: string): number =>
+  const maxCount = (prefix: string): number =>
     Math.max(0, ...lines.filter(line => line.startsWith(prefix)).map(line => Number(line.split(' ')[1])))
-  return { saved: last('saved '), typed: last('typed '), lines }
+  return { savedCount: maxCount('saved '), typedCount: maxCount('typed '), lines }
 }
 
 function listDrafts(app: WriteHarness): readonly DraftSummary[] {
@@ -91,13 +98,15 @@ async function checkRecovery(proxy: LossyProxy, killPoint: KillPoint, index: num
     await cluster.apply(
       `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name}, namespace: default }\ndata: { typed: "0" }\n`,
     )
-    const { saved, typed, lines } = await runUntilKilled(proxy, home, name, killPoint)
+    const { savedCount, typedCount, lines } = await runUntilKilled(proxy, home, name, killPoint)
     if (lines.length === 0) return 'the process printed nothing'
     const app = await startWriteHarness(proxy.kubeconfig, home)
     try {
       const [draft] = await waitForDrafts(app, lines.includes('finished'))
       const { data } = await app.get({
-        resource: { group: '', version: 'v1', resource: 'configmaps' }, namespace: 'default', name,
+        resource: { group: '', version: 'v1', resource: 'configmaps' },
+        namespace: 'default',
+        name,
       })
       const stored = isMapping(data) ? String(data.typed) : ''
       const history = await app.engine.handlers['writes.history'](
@@ -105,10 +114,12 @@ async function checkRecovery(proxy: LossyProxy, killPoint: KillPoint, index: num
         new AbortController().signal,
       )
       if (stored !== '0' && history.total !== 1) return 'the write is missing from the history'
-      if (draft === undefined) return stored.length === keystrokeCount ? '' : 'the draft is gone and was not written'
+      if (draft === undefined)
+        return stored.length === keystrokeCount ? '' : 'the draft is gone and was not written'
       const recovered = /typed: "?(x*|0)"?/.exec(app.getDraft(draft.id).text)?.[1] ?? ''
       const length = recovered === '0' ? 0 : recovered.length
-      if (length < saved || length > typed) return `recovered ${length} of ${saved} saved characters`
+      if (length < savedCount || length > typedCount)
+        return `recovered ${length} of ${savedCount} saved characters`
       if (draft.state === 'open') return stored === '0' ? '' : 'the draft is still open after the write'
       await eventually('the outcome is reported', () => (listDrafts(app)[0]?.outcome ?? '') !== '')
       const isWritten = stored.length === keystrokeCount

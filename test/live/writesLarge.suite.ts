@@ -43,16 +43,21 @@ it('applies many documents with progress, and resumes after a cancellation', asy
   const list = await app.engine.contexts
     .get(app.context)
     .list({ group: '', version: 'v1', resource: 'configmaps' })
-  const applied = list.items.filter(({ metadata }) => metadata.name.startsWith('many-')).length
-  reportFigure('writes.documents', `${applied}/${count}`, 'documents applied, canceled and resumed', 'all')
-  expect(applied).toBe(count)
+  const appliedCount = list.items.filter(({ metadata }) => metadata.name.startsWith('many-')).length
+  reportFigure(
+    'writes.documents',
+    `${appliedCount}/${count}`,
+    'documents applied, canceled and resumed',
+    'all',
+  )
+  expect(appliedCount).toBe(count)
   expect(run).toMatchObject({ phase: 'done', counts: { done: count } })
 })
 
 const crds = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' }
 
 /** Each field adds about 60 kB of YAML, for a total of 1.4 MB in soak tests. */
-const topFields = isSoak ? 24 : 3
+const topLevelFieldCount = isSoak ? 24 : 3
 
 /** A CRD whose schema has many fields with long descriptions. */
 function buildLargeCrd(): string {
@@ -60,7 +65,7 @@ function buildLargeCrd(): string {
     'A long description of this field, like those that schema generators copy from Go comments. '
   const fields = (depth: number): object =>
     Object.fromEntries(
-      Array.from({ length: depth === 0 ? topFields : 6 }, (_, index) => [
+      Array.from({ length: depth === 0 ? topLevelFieldCount : 6 }, (_, index) => [
         `field${index}`,
         depth === 3
           ? { type: 'string', description: sentence.repeat(2) }
@@ -77,7 +82,9 @@ function buildLargeCrd(): string {
       names: { plural: 'larges', singular: 'large', kind: 'Large', listKind: 'LargeList' },
       versions: [
         {
-          name: 'v1', served: true, storage: true,
+          name: 'v1',
+          served: true,
+          storage: true,
           schema: {
             openAPIV3Schema: {
               type: 'object',

@@ -13,17 +13,17 @@ import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 let cluster: Cluster
 let app: WriteHarness
 /** Simulates a second user. */
-let other: WriteHarness
+let otherUser: WriteHarness
 const signal = new AbortController().signal
 
 beforeAll(async () => {
   cluster = sharedCluster()
   app = await startWriteHarness(cluster.kubeconfig)
-  other = await startWriteHarness(cluster.kubeconfig)
+  otherUser = await startWriteHarness(cluster.kubeconfig)
 })
 afterAll(async () => {
   await app?.stop()
-  await other?.stop()
+  await otherUser?.stop()
 })
 
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
@@ -39,7 +39,7 @@ function startWriter(name: string): { stop(): Promise<number> } {
     while (!isStopped) {
       count++
       const text = configMap(name, `  theirs: "${count}"\n`)
-      await other.write(text, { method: { type: 'apply', manager: 'writer', force: true } })
+      await otherUser.write(text, { method: { type: 'apply', manager: 'writer', force: true } })
       await new Promise(resolve => setTimeout(resolve, 100))
     }
     return count
@@ -54,14 +54,14 @@ function startWriter(name: string): { stop(): Promise<number> } {
 
 it('saves an edit to a constantly changing object without losing data', async () => {
   const rounds = isSoak ? 20 : 2
-  let intact = 0
+  let intactCount = 0
   const { handlers } = app.engine
   for (let round = 0; round < rounds; round++) {
     const name = `raced-${round}`
-    await other.write(configMap(name, '  mine: "0"\n  theirs: "0"\n  kept: "1"\n'), {
+    await otherUser.write(configMap(name, '  mine: "0"\n  theirs: "0"\n  kept: "1"\n'), {
       method: { type: 'apply', manager: 'seed', force: true },
     })
-    await other.write(configMap(name, '  theirs: "0"\n'), {
+    await otherUser.write(configMap(name, '  theirs: "0"\n'), {
       method: { type: 'apply', manager: 'writer', force: true },
     })
     const { id } = await handlers['writes.openDraft']({ context: app.context, ref: ref(name) }, signal)
@@ -81,34 +81,34 @@ it('saves an edit to a constantly changing object without losing data', async ()
       await eventually(
         'the other writer has changed the object',
         async () =>
-          (await other.get(ref(name))).metadata.resourceVersion !==
+          (await otherUser.get(ref(name))).metadata.resourceVersion !==
           plan.steps[0]?.live?.metadata.resourceVersion,
       )
       await app.waitForRun(await app.send(plan))
     } finally {
       const count = await concurrentWriter.stop()
-      const { data } = await other.get(ref(name))
+      const { data } = await otherUser.get(ref(name))
       const isIntact =
         isMapping(data) && data.mine === `edited ${round}` && data.theirs === `${count}` && data.kept === '1'
-      if (isIntact) intact++
+      if (isIntact) intactCount++
       else console.log('lost data:', data, 'writer count:', count)
     }
   }
-  reportFigure('writes.races', `${intact}/${rounds}`, 'runs', 'all')
-  expect(intact).toBe(rounds)
+  reportFigure('writes.races', `${intactCount}/${rounds}`, 'runs', 'all')
+  expect(intactCount).toBe(rounds)
 })
 
 it('applies even if the object changes more often than the request latency', async () => {
   await using proxy = await startProxy(cluster)
   const slowClient = await startWriteHarness(proxy.kubeconfig)
-  await other.write(configMap('high-latency', '  mine: "0"\n'))
+  await otherUser.write(configMap('high-latency', '  mine: "0"\n'))
   const plan = await slowClient.plan(configMap('high-latency', '  mine: "1"\n'))
   await proxy.addFault({ action: 'delay', delayMs: 500, match: { method: 'PATCH' } })
   const concurrentWriter = startWriter('high-latency')
   const run = await slowClient.waitForRun(await slowClient.send(plan)).finally(concurrentWriter.stop)
   await slowClient.stop()
   expect(run.phase).toBe('done')
-  expect((await other.get(ref('high-latency'))).data).toEqual({
+  expect((await otherUser.get(ref('high-latency'))).data).toEqual({
     mine: '1',
     theirs: `${await concurrentWriter.stop()}`,
   })
@@ -116,12 +116,12 @@ it('applies even if the object changes more often than the request latency', asy
 
 it('plans an ownership change while a burst of updates makes its dry runs conflict', async () => {
   await using proxy = await startProxy(cluster)
-  const busy = await startWriteHarness(proxy.kubeconfig)
+  const client = await startWriteHarness(proxy.kubeconfig)
   const text = configMap('busy', '  mine: "0"\n  released: "0"\n')
-  await other.write(text)
+  await otherUser.write(text)
   await proxy.addFault({ action: 'status', status: 409, count: 16, match: { path: 'dryRun=All' } })
   const release = [{ ref: ref('busy'), path: ['data', 'released'] }]
-  const run = await busy.write(text, { release }).finally(busy.stop)
+  const run = await client.write(text, { release }).finally(client.stop)
   expect((await proxy.stats()).requests['/api/v1/namespaces/default/configmaps/busy']).toBeGreaterThan(16)
   expect(run).toMatchObject({ phase: 'done', steps: [{ phase: 'done' }, { phase: 'done' }] })
 })
@@ -129,11 +129,11 @@ it('plans an ownership change while a burst of updates makes its dry runs confli
 it('determines the outcome after a lost response and never writes twice', async () => {
   const lossyProxy = await startLossyProxy(cluster)
   const client = await startWriteHarness(lossyProxy.kubeconfig)
-  let correct = 0
+  let correctCount = 0
   let total = 0
   const check = (label: string, phase: string | undefined, note: string, isCorrect: boolean): void => {
     total++
-    if (isCorrect) correct++
+    if (isCorrect) correctCount++
     else console.log(`${label} was reported as ${phase}: ${note}`)
   }
   const send = async (text: string, overrides: object = {}) => {
@@ -146,11 +146,11 @@ it('determines the outcome after a lost response and never writes twice', async 
     for (const [index, method] of methods.entries()) {
       for (const fault of ['dropResponse', 'dropRequest'] as const) {
         const name = `lossy-${fault.toLowerCase()}-${index}`
-        await other.write(configMap(name, '  a: "1"\n'))
+        await otherUser.write(configMap(name, '  a: "1"\n'))
         if (fault === 'dropResponse') lossyProxy.dropNextResponse(name)
         else lossyProxy.dropNextRequest(name)
         const { phase, note } = await send(configMap(name, '  a: "2"\n'), { method })
-        const { data } = await other.get(ref(name))
+        const { data } = await otherUser.get(ref(name))
         const isWritten = isMapping(data) && data.a === '2'
         const isCorrect =
           fault === 'dropResponse' ? isWritten && phase === 'done' : !isWritten && phase === 'failed'
@@ -197,6 +197,6 @@ it('determines the outcome after a lost response and never writes twice', async 
     await client.stop()
     lossyProxy.stop()
   }
-  reportFigure('writes.cut', `${correct}/${total}`, 'outcomes reported correctly', 'all')
-  expect(correct).toBe(total)
+  reportFigure('writes.cut', `${correctCount}/${total}`, 'outcomes reported correctly', 'all')
+  expect(correctCount).toBe(total)
 })

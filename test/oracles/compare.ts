@@ -49,25 +49,25 @@ const normalizeMessage = (text: string): string =>
 
 function verdictDifferences(trace: Trace, response: OracleResponse): readonly string[] {
   const { code, message = '', labels = {} } = response
-  const unevaluated = trace.steps
+  const unevaluatedRules = trace.steps
     .flatMap(({ children = [] }) => children)
     .filter(({ outcome }) => outcome === 'unknown')
   // These fixture rules use engine features that Gatehouse does not evaluate.
-  if (unevaluated.some(rule => !/^always-.*(pattern|mutate|annotate)$/.test(rule.name)))
-    return [`not evaluated: ${unevaluated[0]?.reason}`]
-  if (trace.verdict === 'unknown' && unevaluated.length === 0) return ['the verdict is unknown']
+  if (unevaluatedRules.some(rule => !/^always-.*(pattern|mutate|annotate)$/.test(rule.name)))
+    return [`not evaluated: ${unevaluatedRules[0]?.reason}`]
+  if (trace.verdict === 'unknown' && unevaluatedRules.length === 0) return ['the verdict is unknown']
   const denials = trace.steps.flatMap(({ status, isNotReached }) => (status && !isNotReached ? status : []))
   if (code < 400) {
     if (denials.length > 0) return [`allowed, but predicted ${denials[0]?.message}`]
-    const predicted = textsAt(trace.objects.at(-1), 'metadata', 'labels') ?? {}
-    return trace.objects[0] === null || isEqual(predicted, labels)
+    const predictedLabels = textsAt(trace.objects.at(-1), 'metadata', 'labels') ?? {}
+    return trace.objects[0] === null || isEqual(predictedLabels, labels)
       ? []
-      : [`labels ${JSON.stringify(predicted)}`]
+      : [`labels ${JSON.stringify(predictedLabels)}`]
   }
   const isPredicted = denials.some(
     status => status.code === code && normalizeMessage(status.message) === normalizeMessage(message),
   )
-  return isPredicted || unevaluated.some(({ name }) => message.includes(name))
+  return isPredicted || unevaluatedRules.some(({ name }) => message.includes(name))
     ? []
     : [`denied with ${code} ${message}, but predicted ${JSON.stringify(denials)}`]
 }
@@ -75,31 +75,31 @@ function verdictDifferences(trace: Trace, response: OracleResponse): readonly st
 /** Rules whose names start with `always-` appear in the response whenever they match. */
 function matchDifferences(trace: Trace, response: OracleResponse): readonly string[] {
   const text = JSON.stringify(response)
-  const matched = trace.steps
+  const matchedRules = trace.steps
     .flatMap(({ children = [] }) => children)
     .filter(rule => nameOf(rule).startsWith('always-') && rule.outcome !== 'notMatched')
   // A denial hides mutations, and the denials of other webhooks.
-  const expected = matched.filter(
+  const expected = matchedRules.filter(
     ({ actions = [] }) =>
       response.code < 400 || !actions.some(action => action === 'Mutate' || action === 'Deny'),
   )
   return [
     ...expected.filter(rule => !text.includes(nameOf(rule))).map(rule => `${nameOf(rule)} did not match`),
     ...(text.match(/always-[a-z-]+/g) ?? [])
-      .filter(name => !matched.some(rule => nameOf(rule) === name))
+      .filter(name => !matchedRules.some(rule => nameOf(rule) === name))
       .map(name => `${name} matched`),
   ]
 }
 
 function warningDifferences(trace: Trace, { warnings = [] }: OracleResponse): readonly string[] {
-  const evaluated = warnings.filter(warning => !warning.includes('always-pattern')).toSorted()
-  return isEqual(evaluated, trace.warnings.toSorted())
+  const comparableWarnings = warnings.filter(warning => !warning.includes('always-pattern')).toSorted()
+  return isEqual(comparableWarnings, trace.warnings.toSorted())
     ? []
-    : [`warnings ${JSON.stringify(evaluated)}, but predicted ${JSON.stringify(trace.warnings)}`]
+    : [`warnings ${JSON.stringify(comparableWarnings)}, but predicted ${JSON.stringify(trace.warnings)}`]
 }
 
 /** Merges the response into the trace, as a dry run does. Each denial and warning must map to a rule. */
-function attribute(trace: Trace, { code, message = '', warnings = [] }: OracleResponse) {
+function attributeToRules(trace: Trace, { code, message = '', warnings = [] }: OracleResponse) {
   const response = {
     allowed: code < 400,
     code,
@@ -134,7 +134,7 @@ export async function compare(recording: OracleRecording, opa: Opa): Promise<Com
   let attributed = 0
   const differences = traces.flatMap((trace, index) => {
     const response = recording.responses[index] ?? { code: 500, message: 'The recording has no response.' }
-    const attribution = attribute(trace, response)
+    const attribution = attributeToRules(trace, response)
     verdicts[trace.verdict] = (verdicts[trace.verdict] ?? 0) + 1
     attributed += attribution.count
     return [

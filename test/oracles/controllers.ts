@@ -31,12 +31,12 @@ function go(folder: string, ...args: string[]): string {
 }
 
 /** The path of a program, or null if it has not been built. */
-export function builtOracleProgram(name: keyof typeof programs): string | null {
-  return existsSync(join(import.meta.dirname, 'bin', name)) ? oracleProgram(name) : null
+export function findOracleProgram(name: keyof typeof programs): string | null {
+  return existsSync(join(import.meta.dirname, 'bin', name)) ? ensureOracleProgram(name) : null
 }
 
 /** The path of a program, which is built if it is missing. The first build of each module takes several minutes. */
-export function oracleProgram(name: keyof typeof programs): string {
+export function ensureOracleProgram(name: keyof typeof programs): string {
   const { folder, source } = programs[name]
   const path = join(import.meta.dirname, 'bin', name)
   if (!existsSync(path)) go(folder, 'build', '-trimpath', '-ldflags=-s -w', '-o', path, source)
@@ -82,7 +82,7 @@ async function launch(
 ): Promise<Controller> {
   const log = join(cluster.dir, `${name}.log`)
   const output = openSync(log, 'w')
-  const child = spawn(oracleProgram(name), [`--kubeconfig=${cluster.kubeconfig}`, ...args], {
+  const child = spawn(ensureOracleProgram(name), [`--kubeconfig=${cluster.kubeconfig}`, ...args], {
     env: { HOME: cluster.dir, ...env },
     stdio: ['ignore', output, output],
   })
@@ -124,15 +124,15 @@ const gatekeeperPod: KubeObject = {
 /** Starts Gatekeeper with its webhooks, audit and status controllers. Audits run every five seconds. */
 export async function startGatekeeper(cluster: Cluster, flags: readonly string[] = []): Promise<Controller> {
   const [port, healthPort, metricsPort] = [await freePort(), await freePort(), await freePort()]
-  const certificates = join(cluster.dir, 'gatekeeper')
-  mkdirSync(join(certificates, 'audit'), { recursive: true })
-  const request =
+  const certDir = join(cluster.dir, 'gatekeeper')
+  mkdirSync(join(certDir, 'audit'), { recursive: true })
+  const opensslArgs =
     'req -x509 -newkey rsa:2048 -nodes -days 365 -subj /CN=gatekeeper -addext subjectAltName=IP:127.0.0.1'
-  execFileSync('openssl', [...request.split(' '), '-keyout', 'tls.key', '-out', 'tls.crt'], {
-    cwd: certificates,
+  execFileSync('openssl', [...opensslArgs.split(' '), '-keyout', 'tls.key', '-out', 'tls.crt'], {
+    cwd: certDir,
     stdio: 'ignore',
   })
-  const caBundle = readFileSync(join(certificates, 'tls.crt'), 'base64')
+  const caBundle = readFileSync(join(certDir, 'tls.crt'), 'base64')
   const objects = readInstallManifest('gatekeeper', gatekeeperModule, 'deploy/gatekeeper.yaml')
   await install(
     cluster,
@@ -145,8 +145,8 @@ export async function startGatekeeper(cluster: Cluster, flags: readonly string[]
       `--port=${port}`,
       `--health-addr=127.0.0.1:${healthPort}`,
       `--prometheus-port=${metricsPort}`,
-      `--cert-dir=${certificates}`,
-      `--api-cache-dir=${join(certificates, 'audit')}`,
+      `--cert-dir=${certDir}`,
+      `--api-cache-dir=${join(certDir, 'audit')}`,
       '--disable-cert-rotation',
       '--disable-opa-builtin={http.send}',
       '--exempt-namespace=gatekeeper-system',
@@ -161,7 +161,7 @@ export async function startGatekeeper(cluster: Cluster, flags: readonly string[]
         () => false,
       ),
   })
-  const onLoopback = (webhook: unknown): object => ({
+  const routeToLoopback = (webhook: unknown): object => ({
     ...fieldsOf(webhook),
     // With the default of 3 seconds and failurePolicy Ignore, a busy machine would skip the policies.
     timeoutSeconds: 30,
@@ -173,7 +173,9 @@ export async function startGatekeeper(cluster: Cluster, flags: readonly string[]
   await install(
     cluster,
     objects.flatMap(object =>
-      object.webhooks === undefined ? [] : { ...object, webhooks: listOf(object.webhooks).map(onLoopback) },
+      object.webhooks === undefined
+        ? []
+        : { ...object, webhooks: listOf(object.webhooks).map(routeToLoopback) },
     ),
   )
   return controller
@@ -182,14 +184,14 @@ export async function startGatekeeper(cluster: Cluster, flags: readonly string[]
 /** Starts Kyverno's admission controller, with policy exceptions enabled. It registers its own webhooks. */
 export async function startKyverno(cluster: Cluster, flags: readonly string[] = []): Promise<Controller> {
   const port = await freePort()
-  const enabled = ['--enablePolicyException=true', '--exceptionNamespace=*', ...flags]
+  const featureFlags = ['--enablePolicyException=true', '--exceptionNamespace=*', ...flags]
   // Gatehouse reads the flags from the Deployment.
   const text = JSON.stringify(
     readInstallManifest('kyverno', kyvernoModule, 'config/install-latest-testing.yaml'),
   )
   await install(
     cluster,
-    JSON.parse(text.replaceAll('"--enablePolicyException=false"', JSON.stringify(enabled).slice(1, -1))),
+    JSON.parse(text.replaceAll('"--enablePolicyException=false"', JSON.stringify(featureFlags).slice(1, -1))),
   )
   return await launch('kyverno', cluster, {
     args: [
@@ -205,7 +207,7 @@ export async function startKyverno(cluster: Cluster, flags: readonly string[] = 
       '--disableMetrics',
       '--admissionReports=false',
       '--registryCredentialHelpers=',
-      ...enabled,
+      ...featureFlags,
     ],
     env: {
       KYVERNO_NAMESPACE: 'kyverno',

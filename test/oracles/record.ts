@@ -70,11 +70,11 @@ function compact({ metadata, ...object }: KubeObject): KubeObject {
     'byPodStatus',
   ]
   const status = { ...fieldsOf(object.status), autogen: undefined }
-  const args = listAt(object, 'spec', 'template', 'spec', 'containers').map(item => ({
+  const containers = listAt(object, 'spec', 'template', 'spec', 'containers').map(item => ({
     name: textAt(item, 'name'),
     args: listAt(item, 'args'),
   }))
-  const spec = object.kind === 'Deployment' ? { template: { spec: { containers: args } } } : object.spec
+  const spec = object.kind === 'Deployment' ? { template: { spec: { containers } } } : object.spec
   const trimmed = { ...object, metadata: { name, namespace, labels, ownerReferences }, spec, status }
   return JSON.parse(JSON.stringify(trimmed, (key, value) => (omittedKeys.includes(key) ? undefined : value)))
 }
@@ -134,13 +134,13 @@ async function send(server: ApiServer, { operation, object, user }: OracleReques
 export async function record(engine: EngineId, seed: number): Promise<OracleRecording> {
   const cluster = await startCluster({ nodes: 1 })
   try {
-    return await recordOn(cluster, engine, seed)
+    return await recordOnCluster(cluster, engine, seed)
   } finally {
     await cluster.stop()
   }
 }
 
-async function recordOn(cluster: Cluster, engine: EngineId, seed: number): Promise<OracleRecording> {
+async function recordOnCluster(cluster: Cluster, engine: EngineId, seed: number): Promise<OracleRecording> {
   await applyAll(cluster, [...fixture('namespaces'), ...storedObjects])
   const controller = await (engine === 'kyverno' ? startKyverno : startGatekeeper)(cluster)
   const server = new ApiServer(cluster)

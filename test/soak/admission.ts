@@ -34,9 +34,9 @@ const server = new ApiServer(cluster)
 let total = 0
 let matched = 0
 try {
-  const fuzz = await Fuzzer.create(cluster, server)
+  const fuzzer = await Fuzzer.create(cluster, server)
   for (let seed = firstSeed; total < requestCount; seed += cellsPerBatch) {
-    const { base, requests } = await fuzz.run({ seed, cells: cellsPerBatch, requestsPerCell })
+    const { base, requests } = await fuzzer.run({ seed, cells: cellsPerBatch, requestsPerCell })
     for (const request of requests) {
       const differences = findDisagreements(base, request)
       if (differences.length === 0) matched++

@@ -11,14 +11,14 @@ export interface FaultTargets {
 export async function injectFaults(
   targets: FaultTargets,
   seed: number,
-  end: number,
+  deadline: number,
 ): Promise<ReadonlyMap<string, number>> {
   const random = createRandom(seed)
   const counts = new Map<string, number>()
   for (;;) {
     await pause(2000 + random() * 6000)
     const [name, inject] = choose(createFaults(random), random)
-    if (Date.now() >= end) return counts
+    if (Date.now() >= deadline) return counts
     await inject(targets)
     counts.set(name, (counts.get(name) ?? 0) + 1)
   }
@@ -31,32 +31,36 @@ function createFaults(random: () => number): readonly NamedFault[] {
     (fault: Fault): NamedFault[1] =>
     ({ proxy }) =>
       proxy.addFault(fault)
-  const watches = { match: { watch: true }, open: true, count: 2, afterEvents: Math.floor(random() * 20) }
+  const watchFault = { match: { watch: true }, open: true, count: 2, afterEvents: Math.floor(random() * 20) }
   const [stallMs, sleepMs] = [1000 + random() * 15_000, 1000 + random() * 8000]
   return [
     ['cut', ({ proxy }) => proxy.cut()],
-    ['stall', ({ proxy }) => during(stallMs, proxy.stall, proxy.resume)],
-    ['sleep', ({ pid }) => during(sleepMs, signal(pid, 'SIGSTOP'), signal(pid, 'SIGCONT'))],
-    ['cut watches', proxyFault({ ...watches, action: 'cut' })],
-    ['reset', proxyFault({ ...watches, action: 'reset' })],
-    ['410', proxyFault({ ...watches, action: 'gone-event' })],
-    ['truncated response', proxyFault({ ...watches, action: 'truncate' })],
-    ['malformed JSON', proxyFault({ ...watches, action: 'malformed' })],
-    ['stalled watch', proxyFault({ ...watches, action: 'stall', count: 1 })],
-    ['500 in the stream', proxyFault({ ...watches, action: 'error-event', status: 500 })],
+    ['stall', ({ proxy }) => suspendFor(stallMs, proxy.stall, proxy.resume)],
+    ['sleep', ({ pid }) => suspendFor(sleepMs, sendSignal(pid, 'SIGSTOP'), sendSignal(pid, 'SIGCONT'))],
+    ['cut watches', proxyFault({ ...watchFault, action: 'cut' })],
+    ['reset', proxyFault({ ...watchFault, action: 'reset' })],
+    ['410', proxyFault({ ...watchFault, action: 'gone-event' })],
+    ['truncated response', proxyFault({ ...watchFault, action: 'truncate' })],
+    ['malformed JSON', proxyFault({ ...watchFault, action: 'malformed' })],
+    ['stalled watch', proxyFault({ ...watchFault, action: 'stall', count: 1 })],
+    ['500 in the stream', proxyFault({ ...watchFault, action: 'error-event', status: 500 })],
     ['429', proxyFault({ count: 3, action: 'status', status: 429, retryAfterSeconds: 1 })],
     ['503', proxyFault({ count: 3, action: 'status', status: 503 })],
     ['delayed responses', proxyFault({ count: 3, action: 'delay', delayMs: 3000 })],
   ]
 }
 
-async function during(ms: number, begin: () => Promise<void>, end: () => Promise<void>): Promise<void> {
-  await begin()
+async function suspendFor(
+  ms: number,
+  suspend: () => Promise<void>,
+  resume: () => Promise<void>,
+): Promise<void> {
+  await suspend()
   await pause(ms)
-  await end()
+  await resume()
 }
 
-const signal = (pid: number, name: 'SIGSTOP' | 'SIGCONT') => (): Promise<void> =>
+const sendSignal = (pid: number, name: 'SIGSTOP' | 'SIGCONT') => (): Promise<void> =>
   Promise.resolve(void process.kill(pid, name))
 
 function choose<T>(items: readonly T[], random: () => number): T {

@@ -39,15 +39,16 @@ for (const [kind, differences] of result.differences) {
 }
 for (const leak of result.leaks) console.log(`Leaked: ${leak}`)
 report('soak.leftovers', result.leaks.length, 'kinds of objects', '0')
-report('soak.main.live', result.live, 'MiB')
+report('soak.main.live', result.liveMemory, 'MiB')
 console.log(
   `Main process live memory over time: ${result.trend.map(mebibytes => mebibytes.toFixed(1)).join(', ')} MiB`,
 )
 // Short runs only report memory growth, because the object count is still increasing.
-const bound = minutes >= 30 ? '4' : 'report'
-report('soak.main.slope', result.slope, 'MiB per hour', bound)
-if (result.pageSlope !== undefined) report('soak.page.slope', result.pageSlope, 'MiB per hour', bound)
+const slopeLimit = minutes >= 30 ? '4' : 'report'
+report('soak.main.slope', result.slope, 'MiB per hour', slopeLimit)
+if (result.pageSlope !== undefined) report('soak.page.slope', result.pageSlope, 'MiB per hour', slopeLimit)
 if (minutes >= 30) await benchChurn(60)
 const failed = getFigures().filter(({ value, must }) => must !== 'report' && value > Number(must))
-for (const { id, value, unit, must } of failed) console.log(`Over budget: ${id} is ${value} ${unit}, limit ${must}`)
+for (const { id, value, unit, must } of failed)
+  console.log(`Over budget: ${id} is ${value} ${unit}, limit ${must}`)
 process.exit(failed.some(({ id }) => id.startsWith('soak.')) ? 1 : 0)

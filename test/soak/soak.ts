@@ -1,8 +1,8 @@
 /** Runs object churn and random faults, then compares the rows with kubectl and checks for leaks. */
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
-import { pageHeap, waitForRows } from '../bench/browser.ts'
-import { type MeasuredApp, startMeasured } from '../bench/product.ts'
+import { measurePageHeap, waitForRows } from '../bench/browser.ts'
+import { type MeasuredApp, startMeasuredApp } from '../bench/product.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../cluster/harness/index.ts'
 import { type WatchedView, waitUntilEqual, watchView } from '../live/kubectlTable.ts'
@@ -26,7 +26,7 @@ export interface SoakResult {
   /** Resources and objects that remained after everything was closed. */
   readonly leaks: readonly string[]
   /** The backend's final live memory in MiB. */
-  readonly live: number
+  readonly liveMemory: number
   /** The backend's live memory over time, in MiB. */
   readonly trend: readonly number[]
   /** Growth of the backend's live memory in MiB per hour. */
@@ -53,17 +53,17 @@ interface SoakEnvironment {
   readonly proxy: FaultProxy
   readonly app: MeasuredApp
   readonly client: Client
-  readonly heap: string
+  readonly heapFile: string
 }
 
 export async function runSoak(options: SoakOptions): Promise<SoakResult> {
   const cluster = await startCluster()
   const proxy = await startProxy(cluster)
-  const heap = join(cluster.dir, 'engine.heapsnapshot')
-  const app = await startMeasured({ kubeconfig: proxy.kubeconfig, env: heapProbeEnv(heap) })
+  const heapFile = join(cluster.dir, 'engine.heapsnapshot')
+  const app = await startMeasuredApp({ kubeconfig: proxy.kubeconfig, env: heapProbeEnv(heapFile) })
   try {
     const client = await connectClient(app.url)
-    const result = await soak({ cluster, proxy, app, client, heap }, options)
+    const result = await soak({ cluster, proxy, app, client, heapFile }, options)
     client.close()
     return result
   } finally {
@@ -87,13 +87,13 @@ async function soak(environment: SoakEnvironment, { minutes, seed, page }: SoakO
     )
     await waitForRows(page, '', null)
   }
-  const end = Date.now() + minutes * 60_000
+  const deadline = Date.now() + minutes * 60_000
   const [engineSamples, pageSamples]: [MemorySample[], MemorySample[]] = [[], []]
   const [changes, faults] = await Promise.all([
-    churn(cluster, seed, end),
-    injectFaults({ proxy, pid: app.pid }, seed, end),
-    sample(end, engineSamples, async () => (await app.memory()).live),
-    page === undefined ? null : sample(end, pageSamples, () => pageHeap(page)),
+    churn(cluster, seed, deadline),
+    injectFaults({ proxy, pid: app.pid }, seed, deadline),
+    sampleMemory(deadline, engineSamples, async () => (await app.memory()).live),
+    page === undefined ? null : sampleMemory(deadline, pageSamples, () => measurePageHeap(page)),
   ])
   await proxy.resume()
   await proxy.clearFaults()
@@ -113,7 +113,7 @@ async function soak(environment: SoakEnvironment, { minutes, seed, page }: SoakO
     faults,
     differences,
     leaks,
-    live: (engineSamples.at(-1)?.bytes ?? 0) / mebibyte,
+    liveMemory: (engineSamples.at(-1)?.bytes ?? 0) / mebibyte,
     trend: computeTrend(engineSamples, 12),
     slope: computeSlope(engineSamples),
     ...(page === undefined ? {} : { pageSlope: computeSlope(pageSamples) }),
@@ -154,10 +154,10 @@ interface OpenViews {
 const isFromFile = ({ origin }: { readonly origin: string }): boolean => origin === 'kubeconfig'
 
 /** Churns objects until `deadline`, rotating through four namespaces. Returns the number of changes. */
-async function churn(cluster: Cluster, seed: number, end: number): Promise<number> {
+async function churn(cluster: Cluster, seed: number, deadline: number): Promise<number> {
   let changes = 0
-  for (let round = 0; Date.now() < end; round++) {
-    const seconds = Math.max(1, Math.min(30, (end - Date.now()) / 1000))
+  for (let round = 0; Date.now() < deadline; round++) {
+    const seconds = Math.max(1, Math.min(30, (deadline - Date.now()) / 1000))
     const results = await Promise.all(
       (['configmaps', 'pods'] as const).map(kind =>
         cluster.churn({ kind, rate: rate / 2, seconds, seed: seed + round, namespace: `soak-${round % 4}` }),
@@ -168,19 +168,27 @@ async function churn(cluster: Cluster, seed: number, end: number): Promise<numbe
   return changes
 }
 
-async function sample(end: number, samples: MemorySample[], read: () => Promise<number>): Promise<void> {
-  const intervalMs = Math.min(15_000, (end - Date.now()) / 24)
-  while (Date.now() < end) {
+async function sampleMemory(
+  deadline: number,
+  samples: MemorySample[],
+  read: () => Promise<number>,
+): Promise<void> {
+  const intervalMs = Math.min(15_000, (deadline - Date.now()) / 24)
+  while (Date.now() < deadline) {
     await pause(intervalMs)
     samples.push({ at: Date.now(), bytes: await read() })
   }
 }
 
 /** Counts the backend's live objects, connections, watches and files. */
-async function countResources({ proxy, app, heap }: SoakEnvironment): Promise<ReadonlyMap<string, number>> {
+async function countResources({
+  proxy,
+  app,
+  heapFile,
+}: SoakEnvironment): Promise<ReadonlyMap<string, number>> {
   const { connections, openWatches } = await proxy.stats()
   return new Map([
-    ...(await countLiveObjects(app.pid, heap)),
+    ...(await countLiveObjects(app.pid, heapFile)),
     ['connections', connections.open],
     ['watches', openWatches],
     ['files', countOpenFiles(app.pid)],

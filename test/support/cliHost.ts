@@ -16,7 +16,7 @@ export interface HostRequest {
 const streams = [process.stdout, process.stderr]
 /** Node exits with this code if the event loop empties during a top-level await. */
 const unsettledAwaitExitCode = 13
-let runs = 0
+let runCount = 0
 
 /** Returns a function that removes the listeners added since this call. */
 function saveListeners(emitter: EventEmitter, event: string): () => void {
@@ -44,7 +44,7 @@ async function run({ cli, args, env, cwd, input, endMarker }: HostRequest): Prom
   // Like a real process, the command ends when the event loop is empty. A leaked socket or timer hangs the test.
   process.channel?.unref()
   // A new query string makes Node evaluate the entry point again. Its imports stay cached.
-  await import(`${pathToFileURL(cli)}?run=${++runs}`)
+  await import(`${pathToFileURL(cli)}?run=${++runCount}`)
   await new Promise(resolve => process.once('beforeExit', resolve))
   process.channel?.ref()
 

@@ -22,12 +22,23 @@ export function setUpEngine(): void {
   })
 }
 
-const admission = 'admissionregistration.k8s.io/v1'
+const admissionApiVersion = 'admissionregistration.k8s.io/v1'
 export const apiVersions: Record<string, string> = {
-  Deployment: 'apps/v1', ReplicaSet: 'apps/v1', StatefulSet: 'apps/v1', Job: 'batch/v1', CronJob: 'batch/v1',
-  NetworkPolicy: 'networking.k8s.io/v1', Ingress: 'networking.k8s.io/v1', StorageClass: 'storage.k8s.io/v1', EndpointSlice: 'discovery.k8s.io/v1',
-  Shop: 'example.com/v1', Application: 'argoproj.io/v1alpha1', HorizontalPodAutoscaler: 'autoscaling/v2',
-  ValidatingWebhookConfiguration: admission, ValidatingAdmissionPolicy: admission, ValidatingAdmissionPolicyBinding: admission,
+  Deployment: 'apps/v1',
+  ReplicaSet: 'apps/v1',
+  StatefulSet: 'apps/v1',
+  Job: 'batch/v1',
+  CronJob: 'batch/v1',
+  NetworkPolicy: 'networking.k8s.io/v1',
+  Ingress: 'networking.k8s.io/v1',
+  StorageClass: 'storage.k8s.io/v1',
+  EndpointSlice: 'discovery.k8s.io/v1',
+  Shop: 'example.com/v1',
+  Application: 'argoproj.io/v1alpha1',
+  HorizontalPodAutoscaler: 'autoscaling/v2',
+  ValidatingWebhookConfiguration: admissionApiVersion,
+  ValidatingAdmissionPolicy: admissionApiVersion,
+  ValidatingAdmissionPolicyBinding: admissionApiVersion,
 }
 export const clusterScoped = /^(PersistentVolume|StorageClass|Node|Validating.*)$/
 export const hoursAgo = (hours: number) => new Date(Date.UTC(2026, 0, 2) - hours * 3_600_000).toISOString()
@@ -48,7 +59,11 @@ export function object(id: string, { owner, labels, annotations, metadata, ...fi
     apiVersion: apiVersions[kind] ?? 'v1',
     kind,
     metadata: {
-      name, uid: id, labels, annotations, creationTimestamp: hoursAgo(5),
+      name,
+      uid: id,
+      labels,
+      annotations,
+      creationTimestamp: hoursAgo(5),
       namespace: clusterScoped.test(kind) ? undefined : 'shop',
       ownerReferences: owner && [reference],
       ...metadata,
@@ -94,16 +109,19 @@ export function deployment(
 
 /** Opens the objects as a snapshot, adding one object of each of `completeKinds` to mark it as exported. */
 export async function open(items: readonly object[], completeKinds: readonly string[] = []): Promise<string> {
-  const others = completeKinds.map(kind =>
+  const placeholders = completeKinds.map(kind =>
     object(`${kind}/other`, { metadata: clusterScoped.test(kind) ? {} : { namespace: 'shop' } }),
   )
   // The newest timestamp in a snapshot determines its current time.
-  const now = object('Event/now', {
+  const clockEvent = object('Event/now', {
     lastTimestamp: hoursAgo(0),
     metadata: { creationTimestamp: hoursAgo(0) },
   })
   const file = join(home, `${fileCount++}.json`)
-  await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...items, ...others, now] }))
+  await writeFile(
+    file,
+    JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...items, ...placeholders, clockEvent] }),
+  )
   const { context } = await engine.handlers['snapshots.add']({ paths: [file] }, new AbortController().signal)
   const api = await engine.contexts.open(context)
   await vi.waitFor(() => expect(api.discovery.get().readAt).toBeGreaterThan(0), { timeout: 30_000 })
@@ -122,7 +140,7 @@ async function waitForComplete<Value extends { complete: boolean }>(state: {
   return value
 }
 
-const defaults = {
+const defaultMapOptions = {
   groupBy: 'application' as const,
   expanded: [],
   collapsed: [],
@@ -135,7 +153,7 @@ const ignore = () => undefined
 export function namespaceMap(context: string, options = {}) {
   const scope = { type: 'namespace', namespace: 'shop' } as const
   return waitForComplete(
-    engine.handlers['graph.map']({ context, scope, options: { ...defaults, ...options } }, ignore),
+    engine.handlers['graph.map']({ context, scope, options: { ...defaultMapOptions, ...options } }, ignore),
   )
 }
 
@@ -148,7 +166,10 @@ export function objectMap(context: string, id: string) {
       .resources.find(item => item.kind === kind) ?? expect.unreachable()
   const ref = { resource: info, namespace: info.namespaced ? 'shop' : '', name }
   return waitForComplete(
-    engine.handlers['graph.map']({ context, scope: { type: 'object', ref }, options: defaults }, ignore),
+    engine.handlers['graph.map'](
+      { context, scope: { type: 'object', ref }, options: defaultMapOptions },
+      ignore,
+    ),
   )
 }
 
@@ -160,13 +181,13 @@ type MapResult = Awaited<ReturnType<typeof namespaceMap>>
 
 export function edges({ groups }: MapResult): readonly string[] {
   return groups.flatMap(({ nodes, edges }) => {
-    const text = (id: string) => {
+    const formatNode = (id: string) => {
       const { type, kind, title, health } = nodes.find(node => node.id === id) ?? expect.unreachable()
       return type === 'stack'
         ? title
         : `${kind}/${title}${type === 'object' ? '' : ` (${healthLabel(health)})`}`
     }
-    return edges.map(({ from, to, label }) => `${text(from)} ${label} ${text(to)}`).sort()
+    return edges.map(({ from, to, label }) => `${formatNode(from)} ${label} ${formatNode(to)}`).sort()
   })
 }
 

@@ -86,33 +86,41 @@ export async function createTgz(files: ArchiveFiles): Promise<Buffer> {
 
 /** Builds a deflated zip with sizes in its headers. See PKWARE APPNOTE.TXT, section 4.3. */
 export function createZip(files: ArchiveFiles, flags = 0): Buffer {
-  const locals: Buffer[] = []
-  const central: Buffer[] = []
+  const localEntries: Buffer[] = []
+  const centralEntries: Buffer[] = []
   let offset = 0
   for (const [name, content] of Object.entries(files)) {
     const raw = Buffer.from(content)
-    const packed = deflateRawSync(raw)
+    const compressed = deflateRawSync(raw)
     const nameBytes = Buffer.from(name)
-    const common = Buffer.alloc(26)
-    common.writeUInt16LE(20, 0)
-    common.writeUInt16LE(flags, 2)
-    common.writeUInt16LE(8, 4)
-    common.writeUInt32LE(crc32(raw), 10)
-    common.writeUInt32LE(packed.length, 14)
-    common.writeUInt32LE(raw.length, 18)
-    common.writeUInt16LE(nameBytes.length, 22)
-    const local = Buffer.concat([Buffer.from('PK\x03\x04'), common, nameBytes, packed])
-    const rest = Buffer.alloc(14)
-    rest.writeUInt32LE(offset, 10)
-    central.push(Buffer.concat([Buffer.from('PK\x01\x02'), Buffer.from([20, 0]), common, rest, nameBytes]))
-    locals.push(local)
+    const sharedHeader = Buffer.alloc(26)
+    sharedHeader.writeUInt16LE(20, 0)
+    sharedHeader.writeUInt16LE(flags, 2)
+    sharedHeader.writeUInt16LE(8, 4)
+    sharedHeader.writeUInt32LE(crc32(raw), 10)
+    sharedHeader.writeUInt32LE(compressed.length, 14)
+    sharedHeader.writeUInt32LE(raw.length, 18)
+    sharedHeader.writeUInt16LE(nameBytes.length, 22)
+    const local = Buffer.concat([Buffer.from('PK\x03\x04'), sharedHeader, nameBytes, compressed])
+    const centralFields = Buffer.alloc(14)
+    centralFields.writeUInt32LE(offset, 10)
+    centralEntries.push(
+      Buffer.concat([
+        Buffer.from('PK\x01\x02'),
+        Buffer.from([20, 0]),
+        sharedHeader,
+        centralFields,
+        nameBytes,
+      ]),
+    )
+    localEntries.push(local)
     offset += local.length
   }
-  const directory = Buffer.concat(central)
-  const end = Buffer.alloc(18)
-  end.writeUInt16LE(central.length, 4)
-  end.writeUInt16LE(central.length, 6)
-  end.writeUInt32LE(directory.length, 8)
-  end.writeUInt32LE(offset, 12)
-  return Buffer.concat([...locals, directory, Buffer.from('PK\x05\x06'), end])
+  const directory = Buffer.concat(centralEntries)
+  const endRecord = Buffer.alloc(18)
+  endRecord.writeUInt16LE(centralEntries.length, 4)
+  endRecord.writeUInt16LE(centralEntries.length, 6)
+  endRecord.writeUInt32LE(directory.length, 8)
+  endRecord.writeUInt32LE(offset, 12)
+  return Buffer.concat([...localEntries, directory, Buffer.from('PK\x05\x06'), endRecord])
 }

@@ -52,7 +52,7 @@ async function waitFor<T>(source: ReadonlyObservable<T>, predicate: (value: T) =
   return source.get()
 }
 
-const aggregated = (items: readonly unknown[]) => ({
+const discoveryList = (items: readonly unknown[]) => ({
   kind: 'APIGroupDiscoveryList',
   apiVersion: 'apidiscovery.k8s.io/v2',
   items,
@@ -77,7 +77,7 @@ const pods = resource('pods', 'Pod', {
     { subresource: 'log', verbs: ['get'] },
   ],
 })
-const core = aggregated([
+const core = discoveryList([
   {
     metadata: {},
     versions: [
@@ -89,7 +89,7 @@ const core = aggregated([
     ],
   },
 ])
-const things = aggregated([
+const apiGroups = discoveryList([
   {
     metadata: { name: 'acme.com' },
     versions: [
@@ -116,7 +116,7 @@ function serve(documents: Readonly<Record<string, unknown>>, etag = ''): void {
 }
 
 test('parses resources, subresources, preferred versions and failures from aggregated discovery', async () => {
-  serve({ '/api': core, '/apis': things })
+  serve({ '/api': core, '/apis': apiGroups })
   const api = open()
   const { resources, failures } = await waitForDiscovery(api)
   expect(resources.map(info => [info.group, info.version, info.resource, info.preferred])).toEqual([
@@ -192,7 +192,7 @@ test('keeps the other root and cached results when /api or /apis fails', async (
     failures: [{ groupVersion: 'all API groups' }],
     readAt: 0,
   })
-  serve({ '/api': 500, '/apis': things })
+  serve({ '/api': 500, '/apis': apiGroups })
   await api.refreshDiscovery()
   expect(api.discovery.get().resources).toHaveLength(5)
   expect(api.discovery.get().failures.map(({ groupVersion }) => groupVersion)).toEqual([
@@ -202,13 +202,13 @@ test('keeps the other root and cached results when /api or /apis fails', async (
 })
 
 test('uses ETags and notifies subscribers only when discovery changes', async () => {
-  const complete = aggregated([
+  const healthyGroups = discoveryList([
     {
       metadata: { name: 'acme.com' },
       versions: [{ version: 'v1', resources: [resource('things', 'Thing')] }],
     },
   ])
-  serve({ '/api': core, '/apis': complete }, '"one"')
+  serve({ '/api': core, '/apis': healthyGroups }, '"one"')
   const api = open()
   const first = await waitForDiscovery(api)
   let notifications = 0
@@ -216,7 +216,7 @@ test('uses ETags and notifies subscribers only when discovery changes', async ()
   await api.refreshDiscovery()
   expect(api.discovery.get()).toBe(first)
   expect(server.requestsTo('/apis').at(-1)?.headers['if-none-match']).toBe('"one"')
-  serve({ '/api': core, '/apis': things }, '"two"')
+  serve({ '/api': core, '/apis': apiGroups }, '"two"')
   await api.refreshDiscovery()
   expect(notifications).toBe(1)
   expect(api.findKind('acme.com', 'Gadget')).not.toBeNull()
@@ -249,7 +249,7 @@ test.each([
 
 test('refreshes discovery every minute', async () => {
   clock = new TestClock(1000)
-  serve({ '/api': core, '/apis': things })
+  serve({ '/api': core, '/apis': apiGroups })
   await waitForDiscovery(open())
   for (const count of [1, 2]) {
     await expect.poll(() => server.requestsTo('/api').length).toBeGreaterThan(count)
@@ -378,7 +378,8 @@ test('returns a schema with its references and caches the document', async () =>
 
 test('finds the namespaces in which a verb is allowed', async () => {
   server.handler = ({ url, body }, response) => {
-    if (url.startsWith('/api/v1/namespaces')) return json(response, 403, { kind: 'Status', message: 'forbidden' })
+    if (url.startsWith('/api/v1/namespaces'))
+      return json(response, 403, { kind: 'Status', message: 'forbidden' })
     if (!url.endsWith('/selfsubjectaccessreviews')) return false
     const { namespace } = JSON.parse(body).spec.resourceAttributes
     return json(response, 201, { status: { allowed: namespace === 'shop' } })
@@ -390,7 +391,7 @@ test('finds the namespaces in which a verb is allowed', async () => {
 })
 
 test('leaves no timers or sockets after close', async () => {
-  serve({ '/api': core, '/apis': things })
+  serve({ '/api': core, '/apis': apiGroups })
   const api = open()
   await waitForDiscovery(api)
   for (const close of closers.splice(0)) close()

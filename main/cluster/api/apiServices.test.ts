@@ -1,11 +1,19 @@
 import { expect, test } from 'vitest'
 import { withConditions } from './apiServices.ts'
 
-const service = (conditions: unknown, backend: unknown = { namespace: 'kube-system', name: 'metrics' }) => ({
+const apiService = (
+  conditions: unknown,
+  backend: unknown = { namespace: 'kube-system', name: 'metrics' },
+) => ({
   spec: { group: 'metrics.k8s.io', version: 'v1beta1', service: backend },
   status: { conditions },
 })
-const down = { type: 'Available', status: 'False', reason: 'MissingEndpoints', message: 'no endpoints' }
+const unavailableCondition = {
+  type: 'Available',
+  status: 'False',
+  reason: 'MissingEndpoints',
+  message: 'no endpoints',
+}
 const failure = {
   groupVersion: 'metrics.k8s.io/v1beta1',
   error: { kind: 'serverFault', message: 'stale' },
@@ -15,19 +23,23 @@ const messageFor = (...items: unknown[]) => withConditions([failure], { items })
 test.each([
   [
     'includes the Service and the condition message',
-    service([down]),
+    apiService([unavailableCondition]),
     /Service kube-system\/metrics.*: no endpoints/,
   ],
-  ['falls back to the reason', service([{ ...down, message: '' }]), /MissingEndpoints/],
+  ['falls back to the reason', apiService([{ ...unavailableCondition, message: '' }]), /MissingEndpoints/],
   [
     'handles a condition without a reason or message',
-    service([{ type: 'Available', status: 'False' }]),
+    apiService([{ type: 'Available', status: 'False' }]),
     /no reason/,
   ],
-  ['handles an APIService without a Service', service([down], null), /an extension API server/],
-  ['ignores an available APIService', service([{ ...down, status: 'True' }]), /^stale$/],
-  ['ignores other conditions', service([{ ...down, type: 'Other' }]), /^stale$/],
-  ['ignores malformed conditions', service('none'), /^stale$/],
+  [
+    'handles an APIService without a Service',
+    apiService([unavailableCondition], null),
+    /an extension API server/,
+  ],
+  ['ignores an available APIService', apiService([{ ...unavailableCondition, status: 'True' }]), /^stale$/],
+  ['ignores other conditions', apiService([{ ...unavailableCondition, type: 'Other' }]), /^stale$/],
+  ['ignores malformed conditions', apiService('none'), /^stale$/],
   ['ignores malformed items', null, /^stale$/],
 ] as const)('%s', (_name, item, expected) => {
   expect(messageFor(item)).toMatch(expected)
@@ -35,6 +47,6 @@ test.each([
 
 test('leaves unrelated failures unchanged', () => {
   const other = { ...failure, groupVersion: 'a/v1' }
-  expect(withConditions([other], { items: [service([down])] })).toEqual([other])
+  expect(withConditions([other], { items: [apiService([unavailableCondition])] })).toEqual([other])
   expect(withConditions([failure], 'nonsense')).toEqual([failure])
 })

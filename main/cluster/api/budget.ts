@@ -7,7 +7,7 @@ const spacingMs = 5500
 const maxDelayMs = 30_000
 
 interface Task {
-  readonly requests: number
+  readonly cost: number
   readonly run: () => void
   readonly group: string | undefined
 }
@@ -29,8 +29,8 @@ export class RequestBudget {
    * @param group after a task runs, others in its group move to the back of the queue, so one group cannot
    * starve the rest
    */
-  after(delayMs: number, requests: number, run: () => void, group?: string): Timer {
-    const task = { requests, run, group }
+  after(delayMs: number, cost: number, run: () => void, group?: string): Timer {
+    const task = { cost, run, group }
     const delay = this.#clock.after(delayMs, () => {
       this.#queue.add(task)
       this.#drain()
@@ -45,9 +45,9 @@ export class RequestBudget {
   }
 
   /** Records requests that bypassed the queue, which delays the queued ones. */
-  spend(requests: number): void {
+  spend(cost: number): void {
     const now = this.#clock.elapsed()
-    this.#availableAt = Math.min(Math.max(this.#availableAt, now) + requests * spacingMs, now + maxDelayMs)
+    this.#availableAt = Math.min(Math.max(this.#availableAt, now) + cost * spacingMs, now + maxDelayMs)
   }
 
   #drain(): void {
@@ -59,7 +59,7 @@ export class RequestBudget {
         return
       }
       this.#queue.delete(task)
-      this.spend(task.requests)
+      this.spend(task.cost)
       if (task.group !== undefined) this.#moveToBack(task.group)
       task.run()
     }

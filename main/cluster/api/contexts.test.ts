@@ -70,7 +70,7 @@ beforeEach(async () => {
     },
     onOpen: context => settings.change({ lastOpened: { [context]: 1 } }),
     onConsent: context => settings.change({ consents: [context] }),
-    onBug: error => {
+    onInternalError: error => {
       throw error
     },
   }
@@ -228,7 +228,7 @@ test('cancels only the first open in an open, close, open sequence', async () =>
 })
 
 test('reports an unexpected error for one context and still updates the others', async () => {
-  const bugs: unknown[] = []
+  const errors: unknown[] = []
   const broken = id('c1')
   let isBroken = false
   contexts.closeAll()
@@ -238,14 +238,14 @@ test('reports an unexpected error for one context and still updates the others',
       if (isBroken && context === broken) throw new TypeError('unexpected failure')
       return deps.resolveTarget(context)
     },
-    onBug: error => bugs.push(error),
+    onInternalError: error => errors.push(error),
   })
   for (const name of ['c1', 'c0']) await contexts.open(id(name))
   await expect.poll(() => getPhase('c0')).toBe('ready')
   isBroken = true
   writeFileSync(tempPath('config'), config('two'))
   await expect.poll(() => servers[0]?.requests.at(-1)?.headers.authorization).toBe('Bearer two')
-  expect(bugs).toEqual([new TypeError('unexpected failure')])
+  expect(errors).toEqual([new TypeError('unexpected failure')])
 })
 
 test('reports connection errors per context and rejects unknown contexts', async () => {

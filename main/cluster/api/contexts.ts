@@ -29,7 +29,7 @@ export interface ContextsDependencies {
   readonly onOpen: (context: ContextId) => void
   readonly onConsent: (context: ContextId) => void
   /** Called with unexpected errors. */
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 interface PendingContext {
@@ -58,8 +58,8 @@ const wakeSpreadMs = 800
 export class Contexts implements OpenContexts {
   readonly sessions = new Observable<readonly SessionState[]>([])
   readonly #deps: ContextsDependencies
-  readonly #open = new Map<ContextId, ActiveContext>()
-  readonly #opening = new Map<ContextId, PendingContext>()
+  readonly #active = new Map<ContextId, ActiveContext>()
+  readonly #pending = new Map<ContextId, PendingContext>()
   readonly #unsubscribe: () => void
   #wakeTimers: readonly Timer[] = []
   #isClosed = false
@@ -78,37 +78,37 @@ export class Contexts implements OpenContexts {
    * @throws AppError if its kubeconfig entry is unusable
    */
   open(context: ContextId): Promise<ApiClient> {
-    const existing = this.#open.get(context)
+    const existing = this.#active.get(context)
     if (existing !== undefined) return Promise.resolve(existing.api)
-    const opening = this.#opening.get(context)
-    if (opening !== undefined) return opening.api
+    const pending = this.#pending.get(context)
+    if (pending !== undefined) return pending.api
     const controller = new AbortController()
     const api = this.#start(context, controller.signal).finally(() => {
-      if (this.#opening.get(context)?.controller === controller) this.#opening.delete(context)
+      if (this.#pending.get(context)?.controller === controller) this.#pending.delete(context)
     })
-    this.#opening.set(context, { api, controller })
+    this.#pending.set(context, { api, controller })
     return api
   }
 
   close(context: ContextId): void {
     // Abandon a pending open, so that a later `open` starts over.
-    this.#opening.get(context)?.controller.abort()
-    this.#opening.delete(context)
-    const active = this.#open.get(context)
+    this.#pending.get(context)?.controller.abort()
+    this.#pending.delete(context)
+    const active = this.#active.get(context)
     if (active === undefined) return
-    this.#open.delete(context)
+    this.#active.delete(context)
     active.stop()
     active.api.close()
     active.session.close()
-    this.#refresh()
+    this.#publishSessions()
   }
 
   /** Rechecks all connections, for use after sleep or a network change. */
   wake(): void {
     for (const timer of this.#wakeTimers) timer.cancel()
     // Stagger the contexts so that their streams do not all reconnect at once.
-    const intervalMs = wakeSpreadMs / Math.max(this.#open.size, 1)
-    this.#wakeTimers = [...this.#open.values()].map(({ session }, index) =>
+    const intervalMs = wakeSpreadMs / Math.max(this.#active.size, 1)
+    this.#wakeTimers = [...this.#active.values()].map(({ session }, index) =>
       this.#deps.clock.after(index * intervalMs, () => session.wake()),
     )
   }
@@ -122,14 +122,14 @@ export class Contexts implements OpenContexts {
   }
 
   stats(): readonly ConnectionStats[] {
-    return [...this.#open.values()].map(({ session }) => session.getStats())
+    return [...this.#active.values()].map(({ session }) => session.getStats())
   }
 
   closeAll(): void {
     this.#isClosed = true
     for (const timer of this.#wakeTimers) timer.cancel()
     this.#unsubscribe()
-    for (const context of [...this.#open.keys()]) this.close(context)
+    for (const context of [...this.#active.keys()]) this.close(context)
   }
 
   async #start(context: ContextId, signal: AbortSignal): Promise<ApiClient> {
@@ -141,14 +141,14 @@ export class Contexts implements OpenContexts {
     if (entry === null || this.#isClosed) throw notOpenError(context)
     const session = openSession(entry, target)
     const api = createApi(session, { clock })
-    const unsubscribe = session.state.subscribe(() => this.#refresh())
+    const unsubscribe = session.state.subscribe(() => this.#publishSessions())
     const stopWatching = watchDiscovery(api)
     const stop = (): void => {
       unsubscribe()
       stopWatching()
     }
-    this.#open.set(context, { session, api, entry, target, change: null, wasReady: false, stop })
-    this.#refresh()
+    this.#active.set(context, { session, api, entry, target, change: null, wasReady: false, stop })
+    this.#publishSessions()
     // Yield, because creating a session and saving the settings are both slow the first time.
     await nextTurn()
     this.#deps.onOpen(context)
@@ -156,27 +156,27 @@ export class Contexts implements OpenContexts {
   }
 
   #find(context: ContextId): ActiveContext {
-    const active = this.#open.get(context)
+    const active = this.#active.get(context)
     if (active === undefined) throw notOpenError(context)
     return active
   }
 
-  #refresh(): void {
-    this.sessions.set([...this.#open.values()].map(stateOf))
+  #publishSessions(): void {
+    this.sessions.set([...this.#active.values()].map(stateOf))
   }
 
   /** Checks the open contexts for changes after a kubeconfig reload. */
   async #reconcileAll(): Promise<void> {
-    for (const [context, active] of [...this.#open]) {
+    for (const [context, active] of [...this.#active]) {
       const before = active.change
       try {
         const latest = await this.#tryResolveTarget(context)
-        if (this.#open.get(context) !== active) continue
+        if (this.#active.get(context) !== active) continue
         active.change = this.#reconcileEntry(active, latest)
       } catch (error) {
-        this.#deps.onBug(error)
+        this.#deps.onInternalError(error)
       }
-      if (active.change !== before) this.#refresh()
+      if (active.change !== before) this.#publishSessions()
     }
   }
 
@@ -218,7 +218,7 @@ export class Contexts implements OpenContexts {
     if (target.type !== 'kubeconfig') return null
     const { kubeconfig } = this.#deps
     const candidates = kubeconfig.list.get().contexts.filter(({ id, source, problem, needsConsent }) => {
-      return source === entry.source && problem === undefined && !needsConsent && !this.#open.has(id)
+      return source === entry.source && problem === undefined && !needsConsent && !this.#active.has(id)
     })
     const match = candidates.find(({ id }) => isEqualExceptName(kubeconfig.resolve(id), target.resolved))
     return match?.id ?? null

@@ -31,7 +31,7 @@ export class DiscoveryCache {
   readonly #unsubscribe: () => void
   readonly #entries = new Map<Root, CacheEntry>()
   #timer: Timer | null = null
-  #running: Promise<void> | null = null
+  #activeRefresh: Promise<void> | null = null
   #isRefreshQueued = false
   #wasReady: boolean
 
@@ -53,14 +53,14 @@ export class DiscoveryCache {
 
   /** Calls made during a refresh are coalesced into one more refresh. Never rejects. */
   refresh(): Promise<void> {
-    if (this.#running !== null) {
+    if (this.#activeRefresh !== null) {
       this.#isRefreshQueued = true
-      return this.#running
+      return this.#activeRefresh
     }
-    this.#running = this.#refreshLoop().finally(() => {
-      this.#running = null
+    this.#activeRefresh = this.#refreshLoop().finally(() => {
+      this.#activeRefresh = null
     })
-    return this.#running
+    return this.#activeRefresh
   }
 
   close(): void {
@@ -92,7 +92,7 @@ export class DiscoveryCache {
     await nextTurn()
     if (this.#abortController.signal.aborted) return
     const entries = roots.flatMap(root => this.#entries.get(root) ?? [])
-    const before = this.#value.get()
+    const previous = this.#value.get()
     const isComplete = failures.length === 0
     const groupFailures = await this.#explainFailures(entries.flatMap(entry => entry.result.failures))
     if (this.#abortController.signal.aborted) return
@@ -101,8 +101,8 @@ export class DiscoveryCache {
       failures: [...groupFailures, ...failures],
     }
     // Skip unchanged results so that subscribers are not notified needlessly.
-    if ((before.readAt > 0 || !isComplete) && isSameResult(result, before)) return
-    this.#value.set({ ...result, readAt: isComplete ? this.#clock.now() : before.readAt })
+    if ((previous.readAt > 0 || !isComplete) && isSameResult(result, previous)) return
+    this.#value.set({ ...result, readAt: isComplete ? this.#clock.now() : previous.readAt })
   }
 
   /** Adds APIService conditions to the failures, if APIServices can be listed. */
@@ -164,13 +164,13 @@ export class DiscoveryCache {
 }
 
 /** Compares kinds one at a time to avoid serializing thousands into one string. */
-function isSameResult(result: DiscoveryResult, before: DiscoveryResult): boolean {
+function isSameResult(result: DiscoveryResult, previous: DiscoveryResult): boolean {
   return (
-    result.resources.length === before.resources.length &&
+    result.resources.length === previous.resources.length &&
     result.resources.every((kind, index) => {
-      const cached = before.resources[index]
+      const cached = previous.resources[index]
       return kind === cached || JSON.stringify(kind) === JSON.stringify(cached)
     }) &&
-    JSON.stringify(result.failures) === JSON.stringify(before.failures)
+    JSON.stringify(result.failures) === JSON.stringify(previous.failures)
   )
 }

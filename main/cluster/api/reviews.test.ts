@@ -5,8 +5,8 @@ import { AppError, type AppErrorKind } from '#shared/errors/index.ts'
 import type { AuthorizationQuery, Subject } from '#shared/rbac/request.ts'
 import { Reviews, reviewTtlMs } from './reviews.ts'
 
-const self: Subject = { username: 'alice', groups: ['g'] }
-const other: Subject = { username: 'bob', groups: [] }
+const currentUser: Subject = { username: 'alice', groups: ['g'] }
+const otherUser: Subject = { username: 'bob', groups: [] }
 const attributes = {
   group: '',
   subresource: '',
@@ -59,13 +59,13 @@ function harness() {
 
 it('notices a revoked permission within a minute', async () => {
   const { reviews, state, settle, advanceMinute, decision, sent, onChange } = harness()
-  reviews.request([query(self)], self)
+  reviews.request([query(currentUser)], currentUser)
   await settle()
   expect(decision()).toBe('allow')
   state.allowed = false
   onChange.mockClear()
   advanceMinute()
-  expect(reviews.isPending(query(self))).toBe(false)
+  expect(reviews.isPending(query(currentUser))).toBe(false)
   await settle()
   expect(decision()).toBe('noOpinion')
   expect(onChange).toHaveBeenCalledTimes(1)
@@ -74,13 +74,13 @@ it('notices a revoked permission within a minute', async () => {
 
 it('does not notify for an unchanged result, and stops renewing unused reviews', async () => {
   const { reviews, settle, advanceMinute, sent, onChange, timers } = harness()
-  reviews.request([query(self)], self)
+  reviews.request([query(currentUser)], currentUser)
   await settle()
   onChange.mockClear()
   advanceMinute()
   await settle()
   expect(onChange).not.toHaveBeenCalled()
-  reviews.request([], self)
+  reviews.request([], currentUser)
   advanceMinute()
   await settle()
   expect(sent).toHaveLength(2)
@@ -92,13 +92,13 @@ it.each(['unreachable', 'serverFault', 'throttled'] as const)(
   async kind => {
     const { reviews, state, settle, advanceMinute, decision } = harness()
     state.failure = kind
-    reviews.request([query(other)], self)
+    reviews.request([query(otherUser)], currentUser)
     await settle()
     expect(decision()).toBeNull()
     state.failure = null
-    reviews.request([query(other), query(other, 'secrets')], self)
+    reviews.request([query(otherUser), query(otherUser, 'secrets')], currentUser)
     await settle()
-    expect(reviews.isDone(query(other, 'secrets'))).toBe(true)
+    expect(reviews.isDone(query(otherUser, 'secrets'))).toBe(true)
     advanceMinute()
     await settle()
     expect(decision()).toBe('allow')
@@ -110,9 +110,9 @@ it.each(['denied', 'gone'] as const)(
   async kind => {
     const { reviews, state, settle, advanceMinute, sent } = harness()
     state.failure = kind
-    reviews.request([query(other)], self)
+    reviews.request([query(otherUser)], currentUser)
     await settle()
-    reviews.request([query(other), query(other, 'secrets'), query(self)], self)
+    reviews.request([query(otherUser), query(otherUser, 'secrets'), query(currentUser)], currentUser)
     await settle()
     expect(sent.map(({ path }) => path.split('/').at(-1))).toEqual([
       'subjectaccessreviews',
@@ -120,16 +120,16 @@ it.each(['denied', 'gone'] as const)(
     ])
     state.failure = null
     advanceMinute()
-    reviews.request([query(other), query(other, 'secrets')], self)
+    reviews.request([query(otherUser), query(otherUser, 'secrets')], currentUser)
     await settle()
-    expect(reviews.isDone(query(other, 'secrets'))).toBe(true)
+    expect(reviews.isDone(query(otherUser, 'secrets'))).toBe(true)
   },
 )
 
 it('uses a self review for a current user without a name', async () => {
   const { reviews, settle, sent } = harness()
-  const unnamed = { username: '', groups: ['system:authenticated'] }
-  reviews.request([query(unnamed)], unnamed)
+  const unnamedUser = { username: '', groups: ['system:authenticated'] }
+  reviews.request([query(unnamedUser)], unnamedUser)
   await settle()
   expect(sent[0]?.path).toMatch(/\/selfsubjectaccessreviews$/)
   expect(JSON.parse(String(sent[0]?.body)).spec).not.toHaveProperty('user')
@@ -137,7 +137,7 @@ it('uses a self review for a current user without a name', async () => {
 
 it('leaves no timer when closed', async () => {
   const { reviews, settle, timers } = harness()
-  reviews.request([query(self)], self)
+  reviews.request([query(currentUser)], currentUser)
   await settle()
   reviews.close()
   expect(timers).toEqual([])
@@ -146,10 +146,10 @@ it('leaves no timer when closed', async () => {
 it('repeats a review for a new version, and evicts reviews that are no longer read', async () => {
   const { reviews, state, settle, sent } = harness()
   const read = async (version: string) => {
-    reviews.access(query(other), false, version)
+    reviews.access(query(otherUser), false, version)
     reviews.flush()
     await settle()
-    const outcome = reviews.access(query(other), false, version)
+    const outcome = reviews.access(query(otherUser), false, version)
     reviews.flush()
     return outcome
   }

@@ -56,7 +56,7 @@ export class Reviews {
   readonly #readKeys = new Set<string>()
   readonly #abortController = new AbortController()
   #queue: Entry[] = []
-  #running = 0
+  #inFlightCount = 0
   #timer: Timer | null = null
   #lastDenial: { readonly at: number; readonly reason: string } | null = null
 
@@ -89,7 +89,7 @@ export class Reviews {
     for (const key of this.#entries.keys()) if (!this.#readKeys.has(key)) this.#entries.delete(key)
     const remaining = new Set(this.#entries.values())
     this.#queue = this.#queue.filter(entry => remaining.has(entry))
-    this.#start()
+    this.#markUsedAndSend()
   }
 
   /** Sends the missing access reviews. Other results stay cached but are no longer renewed. */
@@ -101,7 +101,7 @@ export class Reviews {
         if (!isSending && !requestedKeys.has(key)) this.#entries.delete(key)
     }
     for (const query of queries) this.access(query, isSameUser(self, query.subject))
-    this.#start()
+    this.#markUsedAndSend()
   }
 
   /** Whether the first review for a query is in flight. */
@@ -159,19 +159,19 @@ export class Reviews {
     return isForOtherUser && this.#lastDenial !== null && !this.#isExpired(this.#lastDenial.at)
   }
 
-  #start(): void {
+  #markUsedAndSend(): void {
     for (const [key, entry] of this.#entries) entry.isInUse = this.#readKeys.has(key)
     this.#readKeys.clear()
     this.#drainQueue()
   }
 
   #drainQueue(): void {
-    while (this.#running < maxConcurrentReviews) {
+    while (this.#inFlightCount < maxConcurrentReviews) {
       const entry = this.#queue.shift()
       if (entry === undefined) break
-      this.#running++
+      this.#inFlightCount++
       void this.#send(entry).then(isChanged => {
-        this.#running--
+        this.#inFlightCount--
         if (this.#abortController.signal.aborted) return
         this.#drainQueue()
         if (isChanged) this.#options.onChange()

@@ -91,11 +91,11 @@ function withReferences(schemas: Schemas, root: string): Schemas {
   return { ...result }
 }
 
-function collectReferences(value: unknown, into: string[]): void {
+function collectReferences(value: unknown, names: string[]): void {
   if (typeof value !== 'object' || value === null) return
   for (const [key, item] of Object.entries(value)) {
     if (key === '$ref' && typeof item === 'string' && item.startsWith(refPrefix))
-      into.push(item.slice(refPrefix.length))
-    else collectReferences(item, into)
+      names.push(item.slice(refPrefix.length))
+    else collectReferences(item, names)
   }
 }

@@ -27,8 +27,8 @@ export function createNamespaceRecorder(
     if (namespace === null || recorded.has(namespace)) return
     recorded.add(namespace)
     const { usedNamespaces } = settings.value.get()
-    const before = (ownValue(usedNamespaces, context) ?? []).filter(other => other !== namespace)
-    const used = [namespace, ...before].slice(0, maxUsedNamespaces)
-    settings.change({ usedNamespaces: { ...usedNamespaces, [context]: used } })
+    const others = (ownValue(usedNamespaces, context) ?? []).filter(other => other !== namespace)
+    const namespaces = [namespace, ...others].slice(0, maxUsedNamespaces)
+    settings.change({ usedNamespaces: { ...usedNamespaces, [context]: namespaces } })
   }
 }

@@ -134,13 +134,16 @@ it('reports an unknown outcome if the connection closes without a status', async
     send(1, 'partial output')
     socket.terminate()
   })
-  const lost = await exec(session, request)
-  await readAll(lost.output)
-  expect(await captureError(lost.exit)).toMatchObject({ kind: 'unreachable', reason: 'OutcomeUnknown' })
+  const terminatedProcess = await exec(session, request)
+  await readAll(terminatedProcess.output)
+  expect(await captureError(terminatedProcess.exit)).toMatchObject({
+    kind: 'unreachable',
+    reason: 'OutcomeUnknown',
+  })
   serve((_send, socket) => socket.close(1000))
-  const closed = await exec(session, request)
-  expect(await captureError(closed.exit)).toMatchObject({ reason: 'OutcomeUnknown' })
-  expect(await captureError(closed.write(Buffer.from('x')))).toMatchObject({ reason: 'NoInput' })
+  const closedProcess = await exec(session, request)
+  expect(await captureError(closedProcess.exit)).toMatchObject({ reason: 'OutcomeUnknown' })
+  expect(await captureError(closedProcess.write(Buffer.from('x')))).toMatchObject({ reason: 'NoInput' })
 })
 
 it('rejects exit if the command cannot start', async () => {
@@ -183,7 +186,7 @@ it('does not block stdout when stderr is unread', async () => {
 })
 
 it('closes the connection when the signal aborts', async () => {
-  const before = server.openSockets
+  const initialSocketCount = server.openSockets
   serve(send => send(1, 'a'))
   const controller = new AbortController()
   const process = await exec(session, request, controller.signal)
@@ -191,5 +194,5 @@ it('closes the connection when the signal aborts', async () => {
   controller.abort()
   expect(await output).toMatch(/^a?$/)
   expect(await captureError(process.exit)).toMatchObject({ kind: 'cancelled' })
-  await expect.poll(() => server.openSockets).toBe(before)
+  await expect.poll(() => server.openSockets).toBe(initialSocketCount)
 })

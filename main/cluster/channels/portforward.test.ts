@@ -11,7 +11,7 @@ const normalClose: CloseResult = { code: 1000, reason: '' }
 /** Creates a fake connection that sends `messages` and then closes. */
 function createFakeConnection(
   messages: readonly (readonly number[] | Uint8Array)[],
-  end: CloseResult = normalClose,
+  closeResult: CloseResult = normalClose,
 ) {
   const sent: Uint8Array[] = []
   const requests: ChannelRequest[] = []
@@ -31,7 +31,7 @@ function createFakeConnection(
         send: async bytes => {
           sent.push(Buffer.from(bytes))
         },
-        closed: Promise.resolve(end),
+        closed: Promise.resolve(closeResult),
         close: () => {
           state.isClosed = true
         },
@@ -42,10 +42,10 @@ function createFakeConnection(
   return { open, sent, requests, state }
 }
 
-const text = (channel: number, content: string): Uint8Array =>
+const textFrame = (channel: number, content: string): Uint8Array =>
   Buffer.from(`${String.fromCharCode(channel)}${content}`)
 /** Each channel starts with the port number: 8080, little-endian. */
-const port = (channel: number): readonly number[] => [channel, 0x90, 0x1f]
+const portHeader = (channel: number): readonly number[] => [channel, 0x90, 0x1f]
 
 async function read(stream: Duplex): Promise<string> {
   const chunks: Buffer[] = []
@@ -54,7 +54,12 @@ async function read(stream: Duplex): Promise<string> {
 }
 
 it('requests the port and strips the port header from the data', async () => {
-  const { open, requests } = createFakeConnection([port(0), port(1), text(0, 'hello '), text(0, 'world')])
+  const { open, requests } = createFakeConnection([
+    portHeader(0),
+    portHeader(1),
+    textFrame(0, 'hello '),
+    textFrame(0, 'world'),
+  ])
   expect(await read(await open())).toBe('hello world')
   expect(requests).toMatchObject([
     {
@@ -66,7 +71,7 @@ it('requests the port and strips the port header from the data', async () => {
 })
 
 it('handles a port header split across messages', async () => {
-  const { open } = createFakeConnection([[0, 0x90], [0, 0x1f, 0x68], text(0, 'i')])
+  const { open } = createFakeConnection([[0, 0x90], [0, 0x1f, 0x68], textFrame(0, 'i')])
   expect(await read(await open())).toBe('hi')
 })
 
@@ -78,7 +83,12 @@ it.each([
   ],
   ['the kubelet closes the connection', 'lost the container', /The kubelet closed the connection/],
 ])("fails with the kubelet's error when %s", async (_label, kubeletError, message) => {
-  const { open } = createFakeConnection([port(0), port(1), text(0, 'x'), text(1, kubeletError)])
+  const { open } = createFakeConnection([
+    portHeader(0),
+    portHeader(1),
+    textFrame(0, 'x'),
+    textFrame(1, kubeletError),
+  ])
   const failure = await read(await open()).catch((error: AppError) => error.body)
   expect(failure).toMatchObject({
     kind: 'unreachable',
@@ -89,17 +99,21 @@ it.each([
 
 it('fails if the connection is lost', async () => {
   const error = { kind: 'unreachable', message: 'connection lost' } as const
-  const { open } = createFakeConnection([port(0), text(0, 'partial')], { code: 1006, reason: '', error })
+  const { open } = createFakeConnection([portHeader(0), textFrame(0, 'partial')], {
+    code: 1006,
+    reason: '',
+    error,
+  })
   await expect(read(await open())).rejects.toMatchObject({ body: error })
 })
 
 it('rejects a response for a different port', async () => {
-  const { open } = createFakeConnection([[0, 1, 0], text(0, 'x')])
+  const { open } = createFakeConnection([[0, 1, 0], textFrame(0, 'x')])
   await expect(read(await open())).rejects.toBeInstanceOf(AppError)
 })
 
 it('splits writes into 64 KB messages on channel 0 and skips empty writes', async () => {
-  const { open, sent } = createFakeConnection([port(0)])
+  const { open, sent } = createFakeConnection([portHeader(0)])
   const stream = await open()
   const bytes = Buffer.alloc(150_000, 'x')
   await new Promise<void>((resolve, reject) =>
@@ -114,8 +128,8 @@ it('splits writes into 64 KB messages on channel 0 and skips empty writes', asyn
 })
 
 it('applies backpressure and closes the socket on destroy', async () => {
-  const messages = Array.from({ length: 100 }, () => text(0, 'x'.repeat(65_536)))
-  const { open, state } = createFakeConnection([port(0), ...messages])
+  const messages = Array.from({ length: 100 }, () => textFrame(0, 'x'.repeat(65_536)))
+  const { open, state } = createFakeConnection([portHeader(0), ...messages])
   const stream = await open()
   stream.once('readable', () => undefined)
   await expect.poll(() => state.consumed).toBeGreaterThan(1)

@@ -47,7 +47,7 @@ async function open(...files: readonly string[]) {
   const contexts = () => kubeconfig.list.get().contexts
   return {
     kubeconfig,
-    readOnly: () => contexts().flatMap(({ isReadOnly, name }) => (isReadOnly ? [name] : [])),
+    readOnlyNames: () => contexts().flatMap(({ isReadOnly, name }) => (isReadOnly ? [name] : [])),
     setReadOnly: (isOn: boolean) =>
       settings.change({
         protectedIds: withReadOnly(settings.value.get().protectedIds, contexts()[0]!, isOn),
@@ -55,16 +55,16 @@ async function open(...files: readonly string[]) {
   }
 }
 
-async function expectSameContext(other: string): Promise<void> {
-  for (const [stored, used] of [
-    [homePath(configPath), other],
-    [other, homePath(configPath)],
+async function expectSameContext(otherPath: string): Promise<void> {
+  for (const [storedPath, openedPath] of [
+    [homePath(configPath), otherPath],
+    [otherPath, homePath(configPath)],
   ] as const) {
     // Earlier releases stored a single ID with the unresolved path.
-    settings.change({ protectedIds: [formatContextId(path.resolve(stored), 'live#eu')] })
-    const opened = await open(used)
-    expect(opened.readOnly()).toEqual(['live#eu'])
-    opened.setReadOnly(false)
+    settings.change({ protectedIds: [formatContextId(path.resolve(storedPath), 'live#eu')] })
+    const fixture = await open(openedPath)
+    expect(fixture.readOnlyNames()).toEqual(['live#eu'])
+    fixture.setReadOnly(false)
     expect(settings.value.get().protectedIds).toEqual([])
   }
 }
@@ -91,25 +91,25 @@ test('matches a differently cased path on a case-insensitive file system', async
 test('matches a file that KUBECONFIG lists under several paths', async () => {
   linkSync(homePath(configPath), homePath('hard-link'))
   settings.change({ protectedIds: [formatContextId(homePath(configPath), 'live#eu')] })
-  const opened = await open(
+  const fixture = await open(
     homePath('missing'),
     homePath('linked/config'),
     homePath(configPath),
     homePath('hard-link'),
   )
-  expect(opened.readOnly()).toEqual(['live#eu', 'live#eu'])
+  expect(fixture.readOnlyNames()).toEqual(['live#eu', 'live#eu'])
 })
 
 test('applies a newly stored ID immediately', async () => {
-  const opened = await open(homePath(configPath))
+  const fixture = await open(homePath(configPath))
   settings.change({ protectedIds: [formatContextId(homePath('linked/config'), 'live#eu')] })
-  expect(opened.readOnly()).toEqual(['live#eu'])
+  expect(fixture.readOnlyNames()).toEqual(['live#eu'])
 })
 
 test('stays read-only after the symlink in the stored ID is removed', async () => {
   ;(await open(homePath('linked/config'))).setReadOnly(true)
   rmSync(homePath('linked'), { recursive: true })
-  expect((await open(homePath(configPath))).readOnly()).toEqual(['live#eu'])
+  expect((await open(homePath(configPath))).readOnlyNames()).toEqual(['live#eu'])
 })
 
 test('keeps the aliases and the name of a context whose file is deleted', async () => {
@@ -137,30 +137,30 @@ test('does not mark a same-named context in another file read-only', async () =>
       'sample',
     ],
   })
-  expect((await open(homePath('copy'))).readOnly()).toEqual([])
+  expect((await open(homePath('copy'))).readOnlyNames()).toEqual([])
 })
 
 test('shares the read-only setting with a KUBECONFIG override that uses the same cluster', async () => {
   const contexts = [{ name: 'eu', context: { cluster: 'c', namespace: 'shop' } }]
   writeFileSync(homePath('override'), JSON.stringify({ contexts }))
   settings.change({ protectedIds: [formatContextId(homePath(configPath), 'eu')] })
-  const opened = await open(homePath('override'), homePath('linked/config'))
-  expect(opened.readOnly()).toEqual(['eu', 'eu'])
-  opened.setReadOnly(false)
-  expect(opened.readOnly()).toEqual([])
-  opened.setReadOnly(true)
-  expect((await open(homePath(configPath))).readOnly()).toEqual(['eu'])
+  const fixture = await open(homePath('override'), homePath('linked/config'))
+  expect(fixture.readOnlyNames()).toEqual(['eu', 'eu'])
+  fixture.setReadOnly(false)
+  expect(fixture.readOnlyNames()).toEqual([])
+  fixture.setReadOnly(true)
+  expect((await open(homePath(configPath))).readOnlyNames()).toEqual(['eu'])
 })
 
 test('does not share the read-only setting with a context that has its own cluster entry', async () => {
   copyFileSync(homePath(configPath), homePath('copy'))
   settings.change({ protectedIds: [formatContextId(homePath(configPath), 'eu')] })
-  expect((await open(homePath('copy'), homePath(configPath))).readOnly()).toEqual(['eu'])
+  expect((await open(homePath('copy'), homePath(configPath))).readOnlyNames()).toEqual(['eu'])
 })
 
 test.each(['eu ', ' e*', 'eu\n'])('ignores the spaces around the name pattern %j', async pattern => {
   settings.change({ protectedContexts: [pattern] })
-  expect((await open(homePath(configPath))).readOnly()).toEqual(['eu'])
+  expect((await open(homePath(configPath))).readOnlyNames()).toEqual(['eu'])
 })
 
 test('parses the IDs that it creates', () => {

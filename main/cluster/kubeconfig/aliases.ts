@@ -63,13 +63,13 @@ export class ContextAliases {
     const context = parseContextId(id)
     if (context === null) return []
     const { realPath, inode } = this.#getIdentity(context.path)
-    const stored = storedIds.filter(storedId => {
+    const matchingIds = storedIds.filter(storedId => {
       const other = storedId.endsWith(context.name) ? parseContextId(storedId) : null
       if (other?.name !== context.name || other.occurrence !== context.occurrence) return false
       const file = this.#getIdentity(other.path)
       return file.realPath === realPath || (inode !== null && file.inode === inode)
     })
-    return [formatContextId(realPath, context.name, context.occurrence), ...stored]
+    return [formatContextId(realPath, context.name, context.occurrence), ...matchingIds]
   }
 
   /** Uses synchronous I/O for paths added after `load`, so read-only settings apply immediately. */

@@ -4,7 +4,7 @@ import { applyContextSettings } from './list.ts'
 
 type Input = string | Partial<ContextEntry>
 
-function display(inputs: readonly Input[], settings: Partial<Settings> = {}): readonly ContextEntry[] {
+function buildEntries(inputs: readonly Input[], settings: Partial<Settings> = {}): readonly ContextEntry[] {
   const entries = inputs.map((input, index) => ({
     ...{
       id: String(index),
@@ -49,7 +49,7 @@ test.each<[Input, string, string]>([
   ['kubernetes-admin@kind', 'kubernetes-admin@kind', ''],
   ['pr\u200Bod', 'pr⟨U+200B⟩od', ''],
 ])('shows %j as %s', (input, label, subtitle) => {
-  expect(display([input])).toMatchObject([{ label, subtitle }])
+  expect(buildEntries([input])).toMatchObject([{ label, subtitle }])
 })
 
 test.each<[string, Input[], string[]]>([
@@ -85,17 +85,17 @@ test.each<[string, Input[], string[]]>([
     ],
   ],
 ])('distinguishes contexts by %s', (_title, inputs, labels) => {
-  expect(display(inputs).map(({ label }) => label)).toEqual(labels)
+  expect(buildEntries(inputs).map(({ label }) => label)).toEqual(labels)
 })
 
 test('qualifies an alias that equals another name, and ignores a blank alias', () => {
-  const entries = display([eks('prod'), eks('dev')], { contextAliases: { 0: ' ', 1: 'prod' } })
+  const entries = buildEntries([eks('prod'), eks('dev')], { contextAliases: { 0: ' ', 1: 'prod' } })
   expect(entries.map(({ label }) => label)).toEqual(['prod · prod', 'prod · dev'])
 })
 
 test('matches read-only patterns against the full name, whatever the alias', () => {
   const settings = { contextAliases: { 0: 'dev' }, protectedContexts: ['*prod'] }
-  expect(display([eks('prod')], settings)).toMatchObject([{ name: eks('prod'), isReadOnly: true }])
+  expect(buildEntries([eks('prod')], settings)).toMatchObject([{ name: eks('prod'), isReadOnly: true }])
 })
 
 test.each([
@@ -104,13 +104,13 @@ test.each([
   [['node-7', 'node12', 'cluster-104', 'cluster-105'], 'N7 N12 C04 C05'],
   [['dev', 'demo', 'team', 'team'], 'D1 D2 T1 T2'],
 ])('gives %j the initials %s', (names, letters) => {
-  expect(display(names).map(({ initials }) => initials)).toEqual(letters.split(' '))
+  expect(buildEntries(names).map(({ initials }) => initials)).toEqual(letters.split(' '))
 })
 
 test('reassigns only the conflicting context when the user chooses a color', () => {
   const names = ['a', 'b', 'c', 'd']
-  const [, b = 0, c, d] = display(names).map(({ color }) => color)
-  const after = display(names, { colours: { 0: b } }).map(({ color }) => color)
+  const [, b = 0, c, d] = buildEntries(names).map(({ color }) => color)
+  const after = buildEntries(names, { colours: { 0: b } }).map(({ color }) => color)
   expect(after).toEqual([b, expect.any(Number), c, d])
   expect(new Set(after).size).toBe(4)
 })
@@ -121,7 +121,7 @@ test('keeps labels, initials and colors distinct, short and stable in 200 seeded
     seed = (seed * 48_271) % 2_147_483_647
     return values[seed % values.length] as T
   }
-  const word = (): string =>
+  const randomName = (): string =>
     pick(
       'p',
       'P',
@@ -136,24 +136,24 @@ test('keeps labels, initials and colors distinct, short and stable in 200 seeded
   for (let round = 0; round < 200; round++) {
     const inputs = Array.from({ length: round === 0 ? 300 : pick(2, 5, 12, 40) }, () => ({
       name: pick(
-        word(),
-        eks(word(), pick('r1', 'r2'), pick('1', '2')),
-        `gke_a_r1_${word()}`,
-        `${word()}@p.r1.eksctl.io`,
-        `n/api-p:1/${word()}`,
+        randomName(),
+        eks(randomName(), pick('r1', 'r2'), pick('1', '2')),
+        `gke_a_r1_${randomName()}`,
+        `${randomName()}@p.r1.eksctl.io`,
+        `n/api-p:1/${randomName()}`,
       ),
       server: pick('https://a', 'https://p.hcp.eastus.azmk8s.io'),
-      user: word(),
+      user: randomName(),
     }))
-    const contextAliases = { 0: word(), 1: pick(...display(inputs)).label }
-    const entries = display(inputs, { contextAliases })
+    const contextAliases = { 0: randomName(), 1: pick(...buildEntries(inputs)).label }
+    const entries = buildEntries(inputs, { contextAliases })
     const countDistinct = (key: (entry: ContextEntry) => unknown): number => new Set(entries.map(key)).size
     expect(countDistinct(({ label }) => label.toLowerCase().replace(/\s+/g, ' ').trim())).toBe(inputs.length)
     expect(countDistinct(({ shortName, subtitle }) => `${shortName}\n${subtitle}`)).toBe(inputs.length)
     expect(countDistinct(({ initials }) => initials)).toBe(inputs.length)
     expect(countDistinct(({ color }) => color)).toBe(Math.min(12, inputs.length))
     expect(Math.max(...entries.map(({ label }) => label.length))).toBeLessThanOrEqual(74)
-    const withSnapshot = display([...inputs, { name: word(), origin: 'snapshot' }], {
+    const withSnapshot = buildEntries([...inputs, { name: randomName(), origin: 'snapshot' }], {
       contextAliases,
       lastOpened: { 1: 5 },
       rail: ['1'],

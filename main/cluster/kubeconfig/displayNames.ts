@@ -57,11 +57,11 @@ export function withDisplayNames(
 /** Appends distinguishing fields as qualifiers until every context is unique. */
 function qualify(group: readonly Candidate[], [field, ...rest]: typeof fields): void {
   if (group.length < 2 || field === undefined) return
-  const parts = Map.groupBy(group, candidate => field(candidate) ?? '')
-  const start = commonPrefixLength([...parts.keys()])
-  for (const [value, part] of parts) {
-    if (parts.size > 1) for (const { qualifiers } of part) qualifiers.push(value.slice(start))
-    qualify(part, rest)
+  const byValue = Map.groupBy(group, candidate => field(candidate) ?? '')
+  const start = commonPrefixLength([...byValue.keys()])
+  for (const [value, peers] of byValue) {
+    if (byValue.size > 1) for (const { qualifiers } of peers) qualifiers.push(value.slice(start))
+    qualify(peers, rest)
   }
 }
 

@@ -26,7 +26,7 @@ export interface SearchPaths {
   readonly env: Readonly<Record<string, string | undefined>>
   readonly home: string
   /** Files and folders that the user added. */
-  readonly added: readonly string[]
+  readonly addedPaths: readonly string[]
   /** The folder that stores pasted kubeconfigs. */
   readonly pastedFolder: string
 }
@@ -40,7 +40,7 @@ export async function findCandidates(
   disk: TimeoutFileSystem,
 ): Promise<readonly Candidate[]> {
   const candidates = [...configuredFiles(searchPaths)]
-  for (const rawPath of searchPaths.added) {
+  for (const rawPath of searchPaths.addedPaths) {
     candidates.push(...(await expandPath(absolutePath(rawPath, searchPaths.home), 'added', disk)))
   }
   candidates.push(...(await listFolderFiles(searchPaths.pastedFolder, 'pasted', disk)))
@@ -135,11 +135,11 @@ export class FileReader {
       this.#cache.set(file, { fingerprint, parsed })
       return parsed
     } catch (error) {
-      const failed = failedResult(describeReadError(error))
+      const failure = failedResult(describeReadError(error))
       // Keep the cached contexts while a mount is temporarily unresponsive.
       return error instanceof FileTimeoutError
-        ? { ...failed, ...cached?.parsed, problem: failed.problem }
-        : failed
+        ? { ...failure, ...cached?.parsed, problem: failure.problem }
+        : failure
     }
   }
 

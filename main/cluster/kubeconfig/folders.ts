@@ -18,7 +18,7 @@ export async function getWatchedFolders(
     if (names === undefined) folders.set(folder, new Set([path.basename(filePath)]))
     else if (names.size > 0) names.add(path.basename(filePath))
   }
-  const addedPaths = searchPaths.added.map(rawPath => absolutePath(rawPath, searchPaths.home))
+  const addedPaths = searchPaths.addedPaths.map(rawPath => absolutePath(rawPath, searchPaths.home))
   for (const added of addedPaths) {
     if ((await disk.tryStat(added))?.isDirectory()) addFolder(added)
   }

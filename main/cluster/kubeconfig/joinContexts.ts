@@ -51,13 +51,13 @@ export function* joinContexts(files: readonly LoadedFile[]): Steps<readonly Join
     const others = file.from === 'KUBECONFIG' ? envFiles.filter(other => other !== file) : []
     const indexes = [file, ...others].map(source => ({
       file: source,
-      clusters: byName(source.parsed.clusters),
-      users: byName(source.parsed.users),
+      clusters: groupByName(source.parsed.clusters),
+      users: groupByName(source.parsed.users),
     }))
-    const seen = new Map<string, number>()
+    const countByName = new Map<string, number>()
     for (const context of file.parsed.contexts) {
-      const occurrence = seen.get(context.name) ?? 0
-      seen.set(context.name, occurrence + 1)
+      const occurrence = countByName.get(context.name) ?? 0
+      countByName.set(context.name, occurrence + 1)
       joined.push(joinContext(context, occurrence, file, indexes))
       yield
     }
@@ -72,7 +72,7 @@ type FileIndexes = readonly {
   readonly users: EntriesByName
 }[]
 
-function byName(entries: readonly NamedEntry[]): EntriesByName {
+function groupByName(entries: readonly NamedEntry[]): EntriesByName {
   return Map.groupBy(entries, entry => entry.name)
 }
 
@@ -99,8 +99,8 @@ function joinContext(
   const userMatch = userName === '' ? null : findEntry(indexes, 'users', userName)
   const cluster = clusterMatch && readCluster(clusterMatch.entry.fields, path.dirname(clusterMatch.file.path))
   const isPlainHttp = cluster?.server.startsWith('http:') === true
-  const configured = userMatch ? readUser(userMatch.entry, userMatch.file.path) : anonymousUser
-  const user = isPlainHttp ? withoutCredentials(configured) : configured
+  const rawUser = userMatch ? readUser(userMatch.entry, userMatch.file.path) : anonymousUser
+  const user = isPlainHttp ? withoutCredentials(rawUser) : rawUser
   const label = (kind: string, name: string, match: EntryMatch | null) =>
     `${kind} "${name}" in ${(match?.file ?? file).path}`
   const clusterLabel = label('cluster', clusterName, clusterMatch)

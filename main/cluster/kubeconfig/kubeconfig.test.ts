@@ -21,14 +21,14 @@ import { createKubeconfig, type Kubeconfig } from './index.ts'
 
 let home: string
 let settings: SettingsStore
-const opened: Kubeconfig[] = []
+const openKubeconfigs: Kubeconfig[] = []
 
 beforeEach(() => {
   home = mkdtempSync(path.join(tmpdir(), 'kubeconfig-'))
   settings = createSettings(path.join(home, 'data', 'settings.json'), { clock: systemClock })
 })
 afterEach(() => {
-  for (const kubeconfig of opened.splice(0)) kubeconfig.close()
+  for (const kubeconfig of openKubeconfigs.splice(0)) kubeconfig.close()
   rmSync(home, { recursive: true, force: true })
 })
 
@@ -50,7 +50,7 @@ async function open(
     dataFolder: homePath('data'),
     ...(extra && { extra }),
   })
-  opened.push(kubeconfig)
+  openKubeconfigs.push(kubeconfig)
   return kubeconfig
 }
 const contexts = (kubeconfig: Kubeconfig) => kubeconfig.list.get().contexts
@@ -414,15 +414,19 @@ test('applies settings to both kubeconfig and extra contexts', async () => {
   const kubeconfig = await open([write('f', config({ name: 'prod-eu' }))], extra)
   extra.set([sample])
   const { id } = findContext(kubeconfig, 'prod-eu')
-  const before = findContext(kubeconfig, 'prod-eu').color
-  expect(before).toBeGreaterThanOrEqual(0)
-  expect(before).toBeLessThan(12)
+  const defaultColor = findContext(kubeconfig, 'prod-eu').color
+  expect(defaultColor).toBeGreaterThanOrEqual(0)
+  expect(defaultColor).toBeLessThan(12)
   settings.change({
     protectedContexts: ['prod-*', 'S?mple'],
     colours: { sample: 5 },
     lastOpened: { [id]: 7 },
   })
-  expect(findContext(kubeconfig, 'prod-eu')).toMatchObject({ isReadOnly: true, lastOpened: 7, color: before })
+  expect(findContext(kubeconfig, 'prod-eu')).toMatchObject({
+    isReadOnly: true,
+    lastOpened: 7,
+    color: defaultColor,
+  })
   expect(findContext(kubeconfig, 'Sample')).toMatchObject({ isReadOnly: true, color: 5 })
 })
 

@@ -54,7 +54,7 @@ export async function createKubeconfig(options: KubeconfigOptions): Promise<Kube
 /** The result of loading all files. Replaced atomically. */
 interface LoadedState {
   readonly files: readonly LoadedFile[]
-  readonly joined: ReadonlyMap<string, JoinedContext>
+  readonly contextsById: ReadonlyMap<string, JoinedContext>
   readonly entries: readonly ContextEntry[]
   readonly missingCurrent: string
 }
@@ -69,7 +69,7 @@ class KubeconfigFiles implements Kubeconfig {
   readonly #watcher: FolderWatcher
   readonly #subscriptions: readonly Unsubscribe[]
   #paths: readonly string[]
-  #state: LoadedState = { files: [], joined: new Map(), entries: [], missingCurrent: '' }
+  #state: LoadedState = { files: [], contextsById: new Map(), entries: [], missingCurrent: '' }
   /** The last published list as JSON, for change detection. */
   #lastPublished = ''
   #currentLoad: Promise<void> = Promise.resolve()
@@ -125,15 +125,17 @@ class KubeconfigFiles implements Kubeconfig {
       protectedIds,
       this.#disk,
     )
-    const joined = await runSliced(joinContexts(files))
-    const current = findCurrentContext(files, joined)
-    const entries = await runSliced(mapSteps(joined, context => toEntry(context, context.id === current.id)))
+    const contexts = await runSliced(joinContexts(files))
+    const current = findCurrentContext(files, contexts)
+    const entries = await runSliced(
+      mapSteps(contexts, context => toEntry(context, context.id === current.id)),
+    )
     if (this.#isClosed) return
-    this.#aliases.group(joined)
+    this.#aliases.group(contexts)
     const previousFiles = this.#state.files
     this.#state = {
       files,
-      joined: new Map(joined.map(context => [context.id, context])),
+      contextsById: new Map(contexts.map(context => [context.id, context])),
       entries,
       missingCurrent: current.id === null ? current.name : '',
     }
@@ -157,7 +159,7 @@ class KubeconfigFiles implements Kubeconfig {
   }
 
   resolve(id: string): ResolvedContext {
-    const context = this.#state.joined.get(id)
+    const context = this.#state.contextsById.get(id)
     const entry = this.find(id)
     if (context === undefined || entry === null) {
       throw new AppError({
@@ -228,7 +230,7 @@ class KubeconfigFiles implements Kubeconfig {
 
   #getSearchPaths(): SearchPaths {
     const { env, home, dataFolder } = this.#options
-    return { env, home, added: this.#paths, pastedFolder: path.resolve(dataFolder, 'kubeconfigs') }
+    return { env, home, addedPaths: this.#paths, pastedFolder: path.resolve(dataFolder, 'kubeconfigs') }
   }
 
   /** Publishes the list only if it changed. Settings change far more often than contexts. */
@@ -236,11 +238,11 @@ class KubeconfigFiles implements Kubeconfig {
     const { value, writeBlock } = this.#options.settings
     const extra = this.#options.extra?.get() ?? []
     const { files, entries, missingCurrent } = this.#state
-    const aliased = entries.map(entry => {
+    const withAliases = entries.map(entry => {
       const aliases = this.aliasesOf(entry.id)
       return aliases.length === 0 ? entry : { ...entry, aliases }
     })
-    const contexts = applyContextSettings([...aliased, ...extra], value.get()).map(entry =>
+    const contexts = applyContextSettings([...withAliases, ...extra], value.get()).map(entry =>
       writeBlock === null ? entry : { ...entry, isReadOnly: true, writeBlock },
     )
     const list = {

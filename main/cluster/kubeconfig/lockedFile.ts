@@ -23,16 +23,16 @@ export async function withFileLock<T>(
   work: () => Promise<T>,
 ): Promise<T> {
   const link = path.join(await realpath(path.dirname(file)), path.basename(file))
-  const acquired: string[] = []
+  const heldLocks: string[] = []
   const release = (): void => {
-    for (const lock of acquired) rmSync(lock, { force: true })
+    for (const lock of heldLocks) rmSync(lock, { force: true })
   }
   // A leftover lock would make every kubectl write fail.
   process.once('exit', release)
   try {
     for (const name of new Set([link, await realpath(file)].sort())) {
       await acquire(`${name}.lock`, options)
-      acquired.push(`${name}.lock`)
+      heldLocks.push(`${name}.lock`)
     }
     return await work()
   } finally {
@@ -64,20 +64,20 @@ export async function replaceFile(file: string, content: Uint8Array, spareBytes 
   if ((mode & 0o222) === 0) throw new Error('the file is read-only')
   if (nlink > 1) throw new Error('the file has other hard links, which would not be updated')
   await access(target, constants.W_OK)
-  const temporary = path.join(path.dirname(target), `.${randomUUID()}.tmp`)
-  const handle = await open(temporary, 'wx', 0o600)
+  const tempFile = path.join(path.dirname(target), `.${randomUUID()}.tmp`)
+  const handle = await open(tempFile, 'wx', 0o600)
   try {
     await handle.writeFile(Buffer.concat([content, Buffer.alloc(spareBytes)]))
     await handle.truncate(content.length)
-    const created = await handle.stat()
-    if (created.uid !== uid || created.gid !== gid) await handle.chown(uid, gid)
-    if (created.mode !== mode) await handle.chmod(mode)
+    const tempStats = await handle.stat()
+    if (tempStats.uid !== uid || tempStats.gid !== gid) await handle.chown(uid, gid)
+    if (tempStats.mode !== mode) await handle.chmod(mode)
     await handle.sync()
     await handle.close()
-    await renameOver(temporary, target)
+    await renameOver(tempFile, target)
   } finally {
     await handle.close()
-    await rm(temporary, { force: true })
+    await rm(tempFile, { force: true })
   }
 }
 

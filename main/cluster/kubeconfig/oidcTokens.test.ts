@@ -23,7 +23,7 @@ users:
 `
 const jsonConfig = (config: object): string =>
   JSON.stringify({ users: [{ name: 'me', user: { 'auth-provider': { name: 'oidc', config } } }] }, null, '\t')
-const updated = (text: string): string => text.replaceAll('old-', 'new-')
+const withNewTokens = (text: string): string => text.replaceAll('old-', 'new-')
 const read = (): string => fs.readFileSync(file, 'utf8')
 
 function update(onRefresh: () => unknown = () => undefined): Promise<unknown> {
@@ -61,7 +61,7 @@ test.each<[string, string, string?]>([
 ])('changes only the tokens: %s', async (_name, before, after = before) => {
   fs.writeFileSync(file, before)
   await update()
-  expect(read()).toBe(updated(after))
+  expect(read()).toBe(withNewTokens(after))
   expect(fs.readdirSync(folder)).toEqual(['config'])
 })
 
@@ -72,7 +72,7 @@ test.each<[string, (text: string) => Buffer]>([
 ])('keeps %s and its byte order mark', async (_name, encode) => {
   fs.writeFileSync(file, encode(`\uFEFF${blockConfig()}`))
   await update()
-  expect(fs.readFileSync(file)).toEqual(encode(`\uFEFF${updated(blockConfig())}`))
+  expect(fs.readFileSync(file)).toEqual(encode(`\uFEFF${withNewTokens(blockConfig())}`))
 })
 
 test.skipIf(process.platform === 'win32')('keeps a symlink and the mode, and locks both names', async () => {
@@ -83,13 +83,13 @@ test.skipIf(process.platform === 'win32')('keeps a symlink and the mode, and loc
   expect([fs.readlinkSync(file), fs.statSync(file).mode & 0o777, read()]).toEqual([
     'real',
     0o640,
-    updated(blockConfig()),
+    withNewTokens(blockConfig()),
   ])
 })
 
 test('keeps an edit made during the refresh', async () => {
   await update(() => fs.appendFileSync(file, 'current-context: b\n'))
-  expect(read()).toBe(`${updated(blockConfig())}current-context: b\n`)
+  expect(read()).toBe(`${withNewTokens(blockConfig())}current-context: b\n`)
 })
 
 test.each<[string, () => void]>([
@@ -115,5 +115,5 @@ test('saves the tokens when another program is briefly reading the file', async 
     if (process.platform === 'win32') setTimeout(() => fs.closeSync(reader), 200)
     else onTestFinished(() => fs.closeSync(reader))
   })
-  expect(read()).toBe(updated(blockConfig()))
+  expect(read()).toBe(withNewTokens(blockConfig()))
 })

@@ -23,7 +23,7 @@ users:
   user:
     token: t
 `
-const names = (text: string) => parseKubeconfig(text).contexts.map(({ name }) => name)
+const parseContextNames = (text: string) => parseKubeconfig(text).contexts.map(({ name }) => name)
 
 test.each([
   ['block style', basicConfig],
@@ -52,7 +52,7 @@ test.each([
   ['UTF-16LE without a BOM', Buffer.from(basicConfig, 'utf16le')],
   ['UTF-16BE without a BOM', Buffer.from(basicConfig, 'utf16le').swap16()],
 ])('decodes %s', (_name, bytes) => {
-  expect(names(decodeText(bytes))).toEqual(['a'])
+  expect(parseContextNames(decodeText(bytes))).toEqual(['a'])
 })
 
 test('keeps names verbatim instead of applying YAML type coercion', () => {
@@ -70,7 +70,7 @@ test('keeps names verbatim instead of applying YAML type coercion', () => {
     'true',
   ]
   const text = `contexts:\n${rawNames.map(name => `- name: ${name}\n  context: {cluster: c}\n`).join('')}`
-  expect(names(text)).toEqual(rawNames)
+  expect(parseContextNames(text)).toEqual(rawNames)
 })
 
 test.each([

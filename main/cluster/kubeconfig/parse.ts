@@ -22,26 +22,26 @@ export function parseKubeconfig(text: string): ParsedKubeconfig {
 
 /** Incremental version of `parseKubeconfig`, for large files. */
 export function* parseKubeconfigSteps(text: string): Steps<ParsedKubeconfig> {
-  if (controlCharacter.test(text)) return { ...empty, isKubeconfig: false, problem: binaryFileError }
+  if (controlCharacter.test(text)) return { ...noEntries, isKubeconfig: false, problem: binaryFileError }
   const result = yield* readTree(replaceBareCr(text))
-  if ('problem' in result) return { ...empty, ...result, isKubeconfig: looksLikeKubeconfig(text) }
+  if ('problem' in result) return { ...noEntries, ...result, isKubeconfig: looksLikeKubeconfig(text) }
   const { root } = result.tree
-  if (root === null || root === '') return { ...empty, isKubeconfig: false }
-  if (!isMapping(root)) return { ...empty, isKubeconfig: false, problem: notKubeconfigError }
+  if (root === null || root === '') return { ...noEntries, isKubeconfig: false }
+  if (!isMapping(root)) return { ...noEntries, isKubeconfig: false, problem: notKubeconfigError }
   const isKubeconfig = ['contexts', 'clusters', 'users'].some(name => Object.hasOwn(root, name))
-  const entries = (list: string, field: string) => namedEntries(result.tree, list, field)
+  const readEntries = (list: string, field: string) => namedEntries(result.tree, list, field)
   return {
     currentContext: scalarText(root['current-context']),
-    contexts: entries('contexts', 'context'),
-    clusters: entries('clusters', 'cluster'),
-    users: entries('users', 'user'),
+    contexts: readEntries('contexts', 'context'),
+    clusters: readEntries('clusters', 'cluster'),
+    users: readEntries('users', 'user'),
     isKubeconfig,
     ...(result.warning && { problem: result.warning }),
     ...(isKubeconfig || scalarText(root.kind) === 'Config' ? {} : { problem: notKubeconfigError }),
   }
 }
 
-const empty = { currentContext: '', contexts: [], clusters: [], users: [] }
+const noEntries = { currentContext: '', contexts: [], clusters: [], users: [] }
 
 /** Control characters that are invalid in both YAML and JSON. */
 const controlCharacter = /[\0-\x08\x0e-\x1f]/

@@ -28,13 +28,13 @@ export class FolderWatcher {
   async watch(folders: ReadonlyMap<string, ReadonlySet<string>>): Promise<void> {
     const targets = new Map<string, Set<string>>()
     for (const [folder, names] of folders) {
-      const existing = await findExistingAncestor(folder, this.#disk)
-      if (existing === null) continue
-      const relevant = existing === folder ? names : new Set<string>()
-      const merged = targets.get(existing)
-      if (merged === undefined) targets.set(existing, new Set(relevant))
-      else if (merged.size > 0 && relevant.size > 0) for (const name of relevant) merged.add(name)
-      else merged.clear()
+      const ancestor = await findExistingAncestor(folder, this.#disk)
+      if (ancestor === null) continue
+      const newNames = ancestor === folder ? names : new Set<string>()
+      const allNames = targets.get(ancestor)
+      if (allNames === undefined) targets.set(ancestor, new Set(newNames))
+      else if (allNames.size > 0 && newNames.size > 0) for (const name of newNames) allNames.add(name)
+      else allNames.clear()
     }
     if (this.#isClosed) return
     for (const watcher of this.#watches.values()) watcher.close()

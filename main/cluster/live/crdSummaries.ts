@@ -1,11 +1,11 @@
 import { fieldsOf, type KubeObject, listAt, type ObjectListState } from '#shared/kube/index.ts'
-import { createFactStoreFactory } from './factStore.ts'
+import { defineSummaryStore } from './factStore.ts'
 import { KindWatch, type KindWatchOptions } from './kindWatch.ts'
 import type { Sources } from './sources.ts'
 
 const group = 'apiextensions.k8s.io'
 const kind = 'CustomResourceDefinition'
-const storeFactory = createFactStoreFactory<KubeObject>('objects', ({ object }) => {
+const storeFactory = defineSummaryStore<KubeObject>('objects', ({ object }) => {
   if (object === null) return null
   const versions = listAt(object, 'spec', 'versions').map(version => ({ ...fieldsOf(version), schema: null }))
   const annotations = {
@@ -24,11 +24,11 @@ const storeFactory = createFactStoreFactory<KubeObject>('objects', ({ object }) 
 /** Watches all CRDs but drops their schemas, which can be a megabyte each. */
 export class CrdSummaryWatch extends KindWatch<KubeObject> {
   constructor(options: KindWatchOptions) {
-    super(options, { group, kind, stores: storeFactory })
+    super(options, { group, kind, storeFactory })
   }
 
   /** Wraps `sources` so that unfiltered CRD queries are served from this watch. */
-  apply(sources: Sources): Sources {
+  wrapSources(sources: Sources): Sources {
     return {
       ...sources,
       readKind: (...query) =>
@@ -42,7 +42,7 @@ export class CrdSummaryWatch extends KindWatch<KubeObject> {
     if (state === 'unreadable' && error !== null) return { state, error }
     return {
       state: 'known',
-      items: this.facts,
+      items: this.summaries,
       staleSince: state === 'stale' ? since : null,
       ...(state === 'live' && error && { partial: error }),
     }

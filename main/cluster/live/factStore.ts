@@ -13,49 +13,46 @@ const maxInterned = 1000
 /** Returns a cell's text by lowercase column name, or '' if there is no such column. */
 export type CellGetter = (column: string) => string
 
-/**
- * Reduces an object to the small value (the "fact") to store, such as its phase. Returns null to skip the
- * object.
- */
-export type FactExtractor<Fact> = (item: ReceivedItem, cell: CellGetter) => Fact | null
+/** Reduces an object to the small value to store, such as its phase. Returns null to skip the object. */
+export type SummaryExtractor<Summary> = (item: ReceivedItem, cell: CellGetter) => Summary | null
 
-/** Stores one small value (a fact) per object instead of the whole object, to save memory. */
-export class FactStore<Fact> implements WatchStore {
-  readonly #extract: FactExtractor<Fact>
+/** Stores a small summary of each object instead of the whole object, to save memory. */
+export class SummaryStore<Summary> implements WatchStore {
+  readonly #extract: SummaryExtractor<Summary>
   readonly #maxSize: number
-  readonly #facts = new Map<string, Fact>()
-  readonly #counts = new Map<Fact, number>()
+  readonly #summaries = new Map<string, Summary>()
+  readonly #counts = new Map<Summary, number>()
   /** Without interning, every parsed object would keep its own copy of a string. */
-  readonly #interned = new Map<Fact, Fact>()
+  readonly #interned = new Map<Summary, Summary>()
   readonly #listeners = new Set<(key?: string) => void>()
   #columns: ReadonlyMap<string, number> = new Map()
   #listedKeys: Set<string> | null = null
-  #omitted = 0
+  #omittedCount = 0
 
-  constructor(extract: FactExtractor<Fact>, maxSize = Number.POSITIVE_INFINITY) {
+  constructor(extract: SummaryExtractor<Summary>, maxSize = Number.POSITIVE_INFINITY) {
     this.#extract = extract
     this.#maxSize = maxSize
   }
 
   get size(): number {
-    return this.#facts.size
+    return this.#summaries.size
   }
 
   /** The number of objects dropped because the store is full. */
-  get omitted(): number {
-    return this.#omitted
+  get omittedCount(): number {
+    return this.#omittedCount
   }
 
-  get facts(): ReadonlyMap<string, Fact> {
-    return this.#facts
+  get summaries(): ReadonlyMap<string, Summary> {
+    return this.#summaries
   }
 
-  /** The number of objects with each value. Covers only string facts. */
-  get counts(): ReadonlyMap<Fact, number> {
+  /** The number of objects with each value. Covers only string summaries. */
+  get counts(): ReadonlyMap<Summary, number> {
     return this.#counts
   }
 
-  /** The listener receives the key of the changed fact, or nothing when a list completes. */
+  /** The listener receives the key of the changed summary, or nothing when a list completes. */
   subscribe(listener: (key?: string) => void): Unsubscribe {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
@@ -67,21 +64,21 @@ export class FactStore<Fact> implements WatchStore {
 
   begin(): void {
     // An empty store has no stale keys to remove when the list completes.
-    this.#listedKeys = this.#facts.size === 0 ? null : new Set()
-    this.#omitted = 0
+    this.#listedKeys = this.#summaries.size === 0 ? null : new Set()
+    this.#omittedCount = 0
   }
 
   put(item: ReceivedItem): void {
     const key = `${item.namespace}/${item.name}`
     this.#listedKeys?.add(key)
     const extracted = this.#extract(item, column => cellText(item.cells[this.#columns.get(column) ?? -1]))
-    const fact = typeof extracted === 'string' ? this.#intern(extracted) : extracted
-    const isNew = !this.#facts.has(key)
-    if (fact !== null && isNew && this.#facts.size >= this.#maxSize) {
-      this.#omitted++
+    const summary = typeof extracted === 'string' ? this.#intern(extracted) : extracted
+    const isNew = !this.#summaries.has(key)
+    if (summary !== null && isNew && this.#summaries.size >= this.#maxSize) {
+      this.#omittedCount++
       return
     }
-    this.#set(key, fact)
+    this.#set(key, summary)
   }
 
   remove(namespace: string, name: string): void {
@@ -92,39 +89,39 @@ export class FactStore<Fact> implements WatchStore {
     const listedKeys = this.#listedKeys
     this.#listedKeys = null
     if (listedKeys !== null)
-      for (const key of this.#facts.keys()) if (!listedKeys.has(key)) this.#set(key, null)
+      for (const key of this.#summaries.keys()) if (!listedKeys.has(key)) this.#set(key, null)
     this.#notify()
   }
 
   clear(): void {
-    for (const key of this.#facts.keys()) this.#set(key, null)
+    for (const key of this.#summaries.keys()) this.#set(key, null)
     this.#notify()
   }
 
-  #set(key: string, fact: Fact | null): void {
-    const previous = this.#facts.get(key)
-    if (previous === fact || (previous === undefined && fact === null)) return
-    if (previous !== undefined) this.#count(previous, -1)
-    if (fact === null) this.#facts.delete(key)
+  #set(key: string, summary: Summary | null): void {
+    const previous = this.#summaries.get(key)
+    if (previous === summary || (previous === undefined && summary === null)) return
+    if (previous !== undefined) this.#adjustCount(previous, -1)
+    if (summary === null) this.#summaries.delete(key)
     else {
-      this.#facts.set(key, fact)
-      this.#count(fact, 1)
+      this.#summaries.set(key, summary)
+      this.#adjustCount(summary, 1)
     }
     this.#notify(key)
   }
 
-  #intern(value: Fact): Fact {
+  #intern(value: Summary): Summary {
     const existing = this.#interned.get(value)
     if (existing === undefined && this.#interned.size < maxInterned) this.#interned.set(value, value)
     return existing ?? value
   }
 
-  /** Only strings are counted, because other facts are all distinct objects. */
-  #count(fact: Fact, delta: number): void {
-    if (typeof fact !== 'string') return
-    const count = (this.#counts.get(fact) ?? 0) + delta
-    if (count > 0) this.#counts.set(fact, count)
-    else this.#counts.delete(fact)
+  /** Only strings are counted, because other summaries are all distinct objects. */
+  #adjustCount(summary: Summary, delta: number): void {
+    if (typeof summary !== 'string') return
+    const count = (this.#counts.get(summary) ?? 0) + delta
+    if (count > 0) this.#counts.set(summary, count)
+    else this.#counts.delete(summary)
   }
 
   #notify(key?: string): void {
@@ -138,10 +135,10 @@ function cellText(value: unknown): string {
 }
 
 /** Callers that pass the same factory instance to `watches.share` share one store. */
-export function createFactStoreFactory<Fact>(
+export function defineSummaryStore<Summary>(
   format: WatchFormat,
-  extract: FactExtractor<Fact>,
+  extract: SummaryExtractor<Summary>,
   maxSize?: number,
-): StoreFactory<FactStore<Fact>> {
-  return { format, create: () => new FactStore(extract, maxSize) }
+): StoreFactory<SummaryStore<Summary>> {
+  return { format, create: () => new SummaryStore(extract, maxSize) }
 }

@@ -5,7 +5,7 @@
  */
 
 export { CrdSummaryWatch } from './crdSummaries.ts'
-export { createFactStoreFactory, FactStore } from './factStore.ts'
+export { defineSummaryStore, SummaryStore } from './factStore.ts'
 export { KindWatch, type KindWatchOptions } from './kindWatch.ts'
 export { getListSource, type ListedObjects } from './listedObjects.ts'
 export { LiveView, type LiveViewOptions, type ViewDependencies } from './liveView.ts'

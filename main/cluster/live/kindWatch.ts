@@ -2,14 +2,14 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { SharedWatch, StoreFactory, Watches } from '#main/cluster/watch/index.ts'
 import type { OverviewSource } from '#shared/ipc/index.ts'
 import { type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
-import type { FactStore } from './factStore.ts'
+import type { SummaryStore } from './factStore.ts'
 import { loadStateOf, missingKindState } from './loadState.ts'
 import { NamespaceFallback } from './namespaceFallback.ts'
 
-export interface KindQuery<Fact> {
+export interface KindQuery<Summary> {
   readonly group: string
   readonly kind: string
-  readonly stores: StoreFactory<FactStore<Fact>>
+  readonly storeFactory: StoreFactory<SummaryStore<Summary>>
   /** If unset, watches all readable namespaces. */
   readonly namespace?: string
   readonly labelSelector?: string
@@ -22,25 +22,25 @@ export interface KindWatchOptions {
   readonly onChange: () => void
 }
 
-interface WatchHandle<Fact> {
+interface WatchHandle<Summary> {
   readonly namespace: string
-  readonly shared: SharedWatch<FactStore<Fact>>
+  readonly watch: SharedWatch<SummaryStore<Summary>>
   release(): void
 }
 
 /**
- * Watches a kind once it appears in discovery, and keeps one small extracted value (a "fact") per object.
+ * Watches a kind once it appears in discovery, and keeps a small summary of each object.
  * Falls back to per-namespace watches if the cluster-wide list is forbidden.
  */
-export class KindWatch<Fact> {
+export class KindWatch<Summary> {
   readonly #options: KindWatchOptions
-  readonly #query: KindQuery<Fact>
+  readonly #query: KindQuery<Summary>
   readonly #unsubscribe: () => void
   #info: ResourceInfo | null = null
-  #main: WatchHandle<Fact> | null = null
-  #fallback: NamespaceFallback<WatchHandle<Fact>> | null = null
+  #main: WatchHandle<Summary> | null = null
+  #fallback: NamespaceFallback<WatchHandle<Summary>> | null = null
 
-  constructor(options: KindWatchOptions, query: KindQuery<Fact>) {
+  constructor(options: KindWatchOptions, query: KindQuery<Summary>) {
     this.#options = options
     this.#query = query
     this.#syncDiscovery()
@@ -62,36 +62,36 @@ export class KindWatch<Fact> {
     if (info.namespaced && this.#query.namespace === undefined)
       this.#fallback = new NamespaceFallback(namespace => this.#acquire(info, namespace))
     this.#main = this.#acquire(info, this.#query.namespace ?? '')
-    this.#fallback?.update(this.#main.shared.phase.get())
+    this.#fallback?.update(this.#main.watch.phase.get())
   }
 
   /** The main store, or one store per readable namespace while falling back. */
-  get stores(): readonly FactStore<Fact>[] {
+  get stores(): readonly SummaryStore<Summary>[] {
     const handles = this.#fallbacks.length > 0 ? this.#fallbacks : this.#main === null ? [] : [this.#main]
-    return handles.map(({ shared }) => shared.store)
+    return handles.map(({ watch }) => watch.store)
   }
 
   /** True while any per-namespace fallback watch is loading. */
   get isFallbackLoading(): boolean {
     return this.#fallbacks.some(
-      ({ shared }) => loadStateOf(shared.phase.get(), shared.isSynced).state === 'loading',
+      ({ watch }) => loadStateOf(watch.phase.get(), watch.isSynced).state === 'loading',
     )
   }
 
-  get facts(): readonly Fact[] {
-    return this.stores.flatMap(store => [...store.facts.values()])
+  get summaries(): readonly Summary[] {
+    return this.stores.flatMap(store => [...store.summaries.values()])
   }
 
   get total(): number {
     return this.stores.reduce((sum, { size }) => sum + size, 0)
   }
 
-  /** The number of objects with each value. Covers only string facts. */
-  get counts(): ReadonlyMap<Fact, number> {
+  /** The number of objects with each value. Covers only string summaries. */
+  get counts(): ReadonlyMap<Summary, number> {
     const [first, ...others] = this.stores
     const sum = new Map(first?.counts)
     for (const store of others)
-      for (const [fact, count] of store.counts) sum.set(fact, (sum.get(fact) ?? 0) + count)
+      for (const [summary, count] of store.counts) sum.set(summary, (sum.get(summary) ?? 0) + count)
     return sum
   }
 
@@ -103,8 +103,8 @@ export class KindWatch<Fact> {
     const base = { kind, resource, received: 0, expected: null, since: 0, error: null, namespaces: [] }
     if (this.#main === null)
       return { ...base, ...missingKindState(this.#options.api.discovery.get(), this.#query.group) }
-    const phase = this.#main.shared.phase.get()
-    const isReadable = this.#fallbacks.some(({ shared }) => shared.isSynced)
+    const phase = this.#main.watch.phase.get()
+    const isReadable = this.#fallbacks.some(({ watch }) => watch.isSynced)
     if (phase.phase === 'denied' && isReadable) {
       const namespaces = this.#fallbacks.map(({ namespace }) => namespace)
       return { ...base, state: 'live', error: phase.error, namespaces }
@@ -112,7 +112,7 @@ export class KindWatch<Fact> {
     const { snapshotError } = this.#options.api.session.state.get()
     return {
       ...base,
-      ...loadStateOf(phase, this.#main.shared.isSynced),
+      ...loadStateOf(phase, this.#main.watch.isSynced),
       ...(snapshotError && { error: snapshotError }),
     }
   }
@@ -129,26 +129,26 @@ export class KindWatch<Fact> {
     this.#main = null
   }
 
-  get #fallbacks(): readonly WatchHandle<Fact>[] {
+  get #fallbacks(): readonly WatchHandle<Summary>[] {
     return this.#fallback?.watches ?? []
   }
 
-  #acquire({ group, version, resource }: ResourceInfo, namespace: string): WatchHandle<Fact> {
+  #acquire({ group, version, resource }: ResourceInfo, namespace: string): WatchHandle<Summary> {
     const { api, watches, onChange } = this.#options
-    const { stores, labelSelector = '', fieldSelector = '' } = this.#query
+    const { storeFactory, labelSelector = '', fieldSelector = '' } = this.#query
     const target = { resource: { group, version, resource }, namespace, labelSelector, fieldSelector }
-    const shared = watches.share(api, target, stores)
+    const watch = watches.share(api, target, storeFactory)
     const subscriptions = [
-      shared.store.subscribe(onChange),
-      shared.phase.subscribe(phase => {
+      watch.store.subscribe(onChange),
+      watch.phase.subscribe(phase => {
         if (namespace === '') this.#fallback?.update(phase)
         onChange()
       }),
     ]
     const release = (): void => {
       for (const unsubscribe of subscriptions) unsubscribe()
-      shared.release()
+      watch.release()
     }
-    return { namespace, shared, release }
+    return { namespace, watch, release }
   }
 }

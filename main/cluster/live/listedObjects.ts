@@ -7,7 +7,7 @@ export class ListedObjects {
   readonly #kind: string
   readonly #apiVersion: string
   /** Copies with `kind` and `apiVersion` filled in, keyed by the original object. */
-  readonly #typed = new WeakMap<KubeObject, KubeObject>()
+  readonly #copies = new WeakMap<KubeObject, KubeObject>()
   #result: ObjectListState | null = null
   #staleSince: number | null = null
   #version = -1
@@ -53,7 +53,7 @@ export class ListedObjects {
 
   #createResult(staleSince: number | null): ObjectListState {
     let items: readonly KubeObject[] | null = null
-    const list = (): readonly KubeObject[] => {
+    const getItems = (): readonly KubeObject[] => {
       items ??= [...this.#watch.objects.values()].map(object => this.#withTypeMeta(object))
       return items
     }
@@ -61,7 +61,7 @@ export class ListedObjects {
     const result: ObjectListState = {
       state: 'known',
       get items() {
-        return list()
+        return getItems()
       },
       staleSince,
       ...(phase.phase === 'live' && phase.partial && { partial: phase.partial }),
@@ -72,9 +72,9 @@ export class ListedObjects {
 
   #withTypeMeta(object: KubeObject): KubeObject {
     if (object.kind === this.#kind && object.apiVersion === this.#apiVersion) return object
-    const typed = this.#typed.get(object) ?? { ...object, kind: this.#kind, apiVersion: this.#apiVersion }
-    this.#typed.set(object, typed)
-    return typed
+    const copy = this.#copies.get(object) ?? { ...object, kind: this.#kind, apiVersion: this.#apiVersion }
+    this.#copies.set(object, copy)
+    return copy
   }
 }
 

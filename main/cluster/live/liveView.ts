@@ -1,7 +1,7 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
-import type { OpenState } from '#shared/ipc/index.ts'
+import type { StreamSource } from '#shared/ipc/index.ts'
 import { type KindQuery, KindWatch, type KindWatchOptions } from './kindWatch.ts'
 import { createSources, type Sources } from './sources.ts'
 import { WatchSet } from './watchSet.ts'
@@ -43,7 +43,7 @@ export class LiveView implements KindWatchOptions {
   #timer: Timer | null = null
   #isDirty = false
   #isRunning = false
-  #isFirst = true
+  #isFirstRun = true
   #isClosed = false
   #lastJson = ''
   #pendingValue: unknown
@@ -63,7 +63,7 @@ export class LiveView implements KindWatchOptions {
   }
 
   /** Watches a large kind until the view closes, storing one small value per object. */
-  watchKind<Fact>(query: KindQuery<Fact>): KindWatch<Fact> {
+  watchKind<Summary>(query: KindQuery<Summary>): KindWatch<Summary> {
     return this.register(new KindWatch(this, query))
   }
 
@@ -74,7 +74,7 @@ export class LiveView implements KindWatchOptions {
   start<Value, Update = unknown>(
     compute: (sources: Sources) => Value | Promise<Value>,
     onUpdate?: (update: Update) => void,
-  ): OpenState<Update, Value> {
+  ): StreamSource<Update, Value> {
     const { api, watches, clock, isLazy } = this.#options
     const watchSet = this.register(new WatchSet(api, watches, this.onChange))
     this.register({ close: api.discovery.subscribe(this.onChange) })
@@ -102,8 +102,8 @@ export class LiveView implements KindWatchOptions {
     if (this.#isClosed) return
     const { clock, debounceMs = defaultDebounceMs, isLazy } = this.#options
     // The first objects arrive just after a view opens, so the debounce starts short and grows.
-    const limit = isLazy ? Math.max(initialDebounceMs, (clock.now() - this.#openedAt) / 4) : debounceMs
-    this.#timer ??= clock.after(this.#isFirst ? initialDebounceMs : Math.min(debounceMs, limit), () =>
+    const maxMs = isLazy ? Math.max(initialDebounceMs, (clock.now() - this.#openedAt) / 4) : debounceMs
+    this.#timer ??= clock.after(this.#isFirstRun ? initialDebounceMs : Math.min(debounceMs, maxMs), () =>
       this.#flush(),
     )
   }
@@ -118,7 +118,7 @@ export class LiveView implements KindWatchOptions {
   #flush(): void {
     this.#timer?.cancel()
     this.#timer = null
-    this.#isFirst = false
+    this.#isFirstRun = false
     this.#isDirty = true
     if (this.#options.isLazy || this.#compute()) this.#options.notify()
   }
@@ -146,7 +146,7 @@ export class LiveView implements KindWatchOptions {
     try {
       const value = this.#getValue()
       if (!(value instanceof Promise)) return this.#store(value)
-      void this.#finish(value)
+      void this.#awaitResult(value)
       return false
     } catch (error) {
       // Rethrown by `take()`, so that the IPC router reports it to the client.
@@ -155,10 +155,10 @@ export class LiveView implements KindWatchOptions {
     }
   }
 
-  async #finish(running: Promise<unknown>): Promise<void> {
+  async #awaitResult(result: Promise<unknown>): Promise<void> {
     this.#isRunning = true
     try {
-      this.#store(await running)
+      this.#store(await result)
     } catch (error) {
       this.#failure = error
     }

@@ -1,10 +1,10 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { OpenState } from '#shared/ipc/index.ts'
+import type { StreamSource } from '#shared/ipc/index.ts'
 
-export type StreamFactory<Update, Value> = (api: ApiClient, notify: () => void) => OpenState<Update, Value>
+export type StreamFactory<Update, Value> = (api: ApiClient, notify: () => void) => StreamSource<Update, Value>
 
 interface SharedStream<Update, Value> {
-  readonly state: OpenState<Update, Value>
+  readonly state: StreamSource<Update, Value>
   readonly listeners: Set<() => void>
   latest: Value | undefined
 }
@@ -43,9 +43,9 @@ export function shareStream<Update, Value>(open: StreamFactory<Update, Value>): 
 }
 
 export function mapState<Update, From, To>(
-  state: OpenState<Update, From>,
+  state: StreamSource<Update, From>,
   convert: (value: From) => To,
-): OpenState<Update, To> {
+): StreamSource<Update, To> {
   return {
     take() {
       const value = state.take()
@@ -78,9 +78,9 @@ export function perSession<T extends { close(): void }>(
 
 /** Emits the latest values of all streams when any of them changes. A value is undefined until it arrives. */
 export function combineStates<From, To>(
-  streams: readonly OpenState<unknown, From>[],
+  streams: readonly StreamSource<unknown, From>[],
   combine: (values: readonly (From | undefined)[]) => To,
-): OpenState<unknown, To> {
+): StreamSource<unknown, To> {
   let latest: readonly (From | undefined)[] = []
   return {
     take() {
@@ -103,7 +103,7 @@ export function combineStates<From, To>(
 export function streamChanges<Update, Value>(
   notify: () => void,
   open: (onChange: () => void) => { take(): Value; update?(update: Update): void; close(): void },
-): OpenState<Update, Value> {
+): StreamSource<Update, Value> {
   let isChanged = true
   const source = open(() => {
     isChanged = true

@@ -5,45 +5,49 @@ const info = { group: '', version: 'v1', resource: 'pods', kind: 'Pod', namespac
 const error = { kind: 'denied', message: 'pods is forbidden' }
 
 function createRestrictedCluster() {
-  const open = new Set<string>()
+  const watchedNamespaces = new Set<string>()
   const cluster = { phase: { phase: 'denied', error, readableNamespaces: ['shop'] } }
   const objects = (_api: unknown, { namespace }: { namespace: string }) => {
-    open.add(namespace)
+    watchedNamespaces.add(namespace)
     return {
       phase: { get: () => (namespace === '' ? cluster.phase : { phase: 'live' }) },
       isSynced: true,
       objects: new Map([[`${namespace}/web`, { metadata: { name: 'web', namespace } }]]),
       subscribe: () => () => undefined,
-      release: () => open.delete(namespace),
+      release: () => watchedNamespaces.delete(namespace),
     }
   }
-  return { set: new WatchSet({} as never, { objects } as never, () => undefined), open, cluster }
+  return {
+    watchSet: new WatchSet({} as never, { objects } as never, () => undefined),
+    watchedNamespaces,
+    cluster,
+  }
 }
 
 it('reports a forbidden list as unreadable by default', () => {
-  const { set, open } = createRestrictedCluster()
-  expect(set.read({ info } as never)).toEqual({ state: 'unreadable', error })
-  expect([...open]).toEqual([''])
+  const { watchSet, watchedNamespaces } = createRestrictedCluster()
+  expect(watchSet.read({ info } as never)).toEqual({ state: 'unreadable', error })
+  expect([...watchedNamespaces]).toEqual([''])
 })
 
 it('falls back to readable namespaces, marks the result partial and recovers', () => {
-  const { set, open, cluster } = createRestrictedCluster()
+  const { watchSet, watchedNamespaces, cluster } = createRestrictedCluster()
   const query = { info, allowPartial: true } as never
-  expect(set.read(query)).toMatchObject({
+  expect(watchSet.read(query)).toMatchObject({
     state: 'known',
     items: [{ kind: 'Pod', metadata: { namespace: 'shop' } }],
     partial: error,
   })
   cluster.phase = { phase: 'live' } as never
-  expect(set.read(query)).not.toHaveProperty('partial')
-  expect([...open]).toEqual([''])
+  expect(watchSet.read(query)).not.toHaveProperty('partial')
+  expect([...watchedNamespaces]).toEqual([''])
 })
 
 it('releases fallback watches with their query', () => {
-  const { set, open } = createRestrictedCluster()
-  set.read({ info, allowPartial: true } as never)
-  set.releaseUnused()
-  expect(open.size).toBe(2)
-  set.releaseUnused()
-  expect(open.size).toBe(0)
+  const { watchSet, watchedNamespaces } = createRestrictedCluster()
+  watchSet.read({ info, allowPartial: true } as never)
+  watchSet.releaseUnused()
+  expect(watchedNamespaces.size).toBe(2)
+  watchSet.releaseUnused()
+  expect(watchedNamespaces.size).toBe(0)
 })

@@ -42,7 +42,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-const exec: ChannelRequest = {
+const execRequest: ChannelRequest = {
   path: '/api/v1/namespaces/a/pods/x/exec',
   query: [
     ['command', 'sh'],
@@ -81,7 +81,7 @@ describe('opening', () => {
       authentication: token('secret'),
       impersonation: { user: 'jane', uid: '', groups: ['g', 'h'], extra },
     })
-    const channel = await session.connect(exec)
+    const channel = await session.connect(execRequest)
     expect(channel.protocol).toBe('v5.channel.k8s.io')
     const request = server.requests.at(-1)
     expect(request?.url).toBe('/base/api/v1/namespaces/a/pods/x/exec?command=sh&command=-c+a%26b')
@@ -103,14 +103,15 @@ describe('opening', () => {
     })
     writeFileSync(file, 'new')
     server.handler = ({ headers }, response) =>
-      headers.authorization !== 'Bearer new' && json(response, 401, { kind: 'Status', message: 'Unauthorized' })
-    const channel = await session.connect(exec)
+      headers.authorization !== 'Bearer new' &&
+      json(response, 401, { kind: 'Status', message: 'Unauthorized' })
+    const channel = await session.connect(execRequest)
     channel.close()
     writeFileSync(file, 'third')
     server.handler = (_request, response) => json(response, 401, { kind: 'Status', message: 'Unauthorized' })
-    expect(await expectError(session.connect(exec))).toMatchObject({
+    expect(await expectError(session.connect(execRequest))).toMatchObject({
       kind: 'loginNeeded',
-      resource: exec.purpose,
+      resource: execRequest.purpose,
     })
     expect(session.state.get().phase).toBe('loginNeeded')
   })
@@ -124,8 +125,13 @@ describe('opening', () => {
   ])("reports the server's error for status %d", async (code, fields, kind, message) => {
     server.handler = (request, response) =>
       request.url.includes('exec') && json(response, code, { kind: 'Status', code, ...fields })
-    const body = await expectError(session.connect(exec))
-    expect(body).toMatchObject({ kind, status: code, resource: exec.purpose, context: session.context })
+    const body = await expectError(session.connect(execRequest))
+    expect(body).toMatchObject({
+      kind,
+      status: code,
+      resource: execRequest.purpose,
+      context: session.context,
+    })
     expect(body.message).toContain(message)
     await expect.poll(() => server.openSockets).toBe(idleSockets)
   })
@@ -133,15 +139,15 @@ describe('opening', () => {
   it('aborts the handshake without leaking a connection', async () => {
     server.handler = request => request.url.includes('exec') // Never respond.
     const controller = new AbortController()
-    const opening = expectError(session.connect({ ...exec, signal: controller.signal }))
-    await expect.poll(() => server.requestsTo(exec.path)).toHaveLength(1)
+    const connectError = expectError(session.connect({ ...execRequest, signal: controller.signal }))
+    await expect.poll(() => server.requestsTo(execRequest.path)).toHaveLength(1)
     controller.abort()
-    expect(await opening).toMatchObject({ kind: 'cancelled' })
+    expect(await connectError).toMatchObject({ kind: 'cancelled' })
     await expect.poll(() => server.openSockets).toBe(idleSockets)
-    const other = expectError(session.connect(exec))
-    await expect.poll(() => server.requestsTo(exec.path)).toHaveLength(2)
+    const secondError = expectError(session.connect(execRequest))
+    await expect.poll(() => server.requestsTo(execRequest.path)).toHaveLength(2)
     session.close()
-    expect(await other).toMatchObject({ reason: 'ContextClosed' })
+    expect(await secondError).toMatchObject({ reason: 'ContextClosed' })
     await expect.poll(() => server.openSockets).toBe(0)
   })
 
@@ -151,12 +157,15 @@ describe('opening', () => {
     const { recorder } = createDiagnostics({ logFile, clock: systemClock, env: {} })
     session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings, recorder })
     await waitForState(session, ({ userName }) => userName !== undefined)
-    const channel = await session.connect({ ...exec, query: [...exec.query, ['container', 'main']] })
-    const open = recorder.getTimings(session.context, true)
-    expect(open.streams.map(stream => stream.path)).toEqual([`${exec.path}?container=main`])
+    const channel = await session.connect({
+      ...execRequest,
+      query: [...execRequest.query, ['container', 'main']],
+    })
+    const timings = recorder.getTimings(session.context, true)
+    expect(timings.streams.map(stream => stream.path)).toEqual([`${execRequest.path}?container=main`])
     channel.close()
     server.handler = (_request, response) => json(response, 403, { kind: 'Status', message: 'Forbidden' })
-    await expectError(session.connect(exec))
+    await expectError(session.connect(execRequest))
     const { requests, streams } = recorder.getTimings(session.context, true)
     expect(streams).toEqual([])
     expect(requests.slice(0, 2).map(({ status, failure }) => [status, failure])).toEqual([
@@ -168,14 +177,14 @@ describe('opening', () => {
 
   it('connects over a local socket', async () => {
     const socketServer = await new TestServer().listen(path.join(folder, 'socket'))
-    const inMemory = openTestSession(
+    const socketSession = openTestSession(
       { type: 'socket', socketPath: path.join(folder, 'socket') },
       { settings, clock },
     )
-    const channel = await inMemory.connect(exec)
+    const channel = await socketSession.connect(execRequest)
     await channel.send(Buffer.from('a'))
     expect(await read(channel, 1)).toEqual(['a'])
-    inMemory.close()
+    socketSession.close()
     await socketServer.close()
   })
 
@@ -183,9 +192,9 @@ describe('opening', () => {
     server.handler = (request, response) =>
       request.url.includes('exec') &&
       response.writeHead(101, { upgrade: 'websocket', connection: 'upgrade' }).end() !== undefined
-    expect(await expectError(session.connect(exec))).toMatchObject({ kind: 'unreachable' })
+    expect(await expectError(session.connect(execRequest))).toMatchObject({ kind: 'unreachable' })
     await server.close()
-    expect(await expectError(session.connect(exec))).toMatchObject({ kind: 'unreachable' })
+    expect(await expectError(session.connect(execRequest))).toMatchObject({ kind: 'unreachable' })
   })
 
   it.each(['signal', 'session'] as const)(
@@ -195,23 +204,26 @@ describe('opening', () => {
     async trigger => {
       const sockets: Socket[] = []
       const accepted = Promise.withResolvers<void>()
-      const silent = createServer(socket => {
+      const silentServer = createServer(socket => {
         sockets.push(socket)
         accepted.resolve()
       })
-      await new Promise<void>(resolve => silent.listen(0, '127.0.0.1', resolve))
-      const { port } = silent.address() as { port: number }
-      const stalled = openTestSession(createTestContext(`https://127.0.0.1:${port}`), { settings, clock })
+      await new Promise<void>(resolve => silentServer.listen(0, '127.0.0.1', resolve))
+      const { port } = silentServer.address() as { port: number }
+      const stalledSession = openTestSession(createTestContext(`https://127.0.0.1:${port}`), {
+        settings,
+        clock,
+      })
       await accepted.promise
       const controller = new AbortController()
-      const opening = expectError(stalled.connect({ ...exec, signal: controller.signal }))
+      const connectError = expectError(stalledSession.connect({ ...execRequest, signal: controller.signal }))
       await expect.poll(() => sockets.length, { timeout: 8000 }).toBe(2)
       if (trigger === 'signal') controller.abort()
-      else stalled.close()
-      expect((await opening).kind).toBe('cancelled')
-      stalled.close()
+      else stalledSession.close()
+      expect((await connectError).kind).toBe('cancelled')
+      stalledSession.close()
       for (const socket of sockets) socket.destroy()
-      await new Promise(resolve => silent.close(resolve))
+      await new Promise(resolve => silentServer.close(resolve))
     },
   )
 
@@ -225,17 +237,20 @@ describe('opening', () => {
       trickle()
       return true
     }
-    expect(await expectError(session.connect(exec))).toMatchObject({ kind: 'serverFault', status: 500 })
+    expect(await expectError(session.connect(execRequest))).toMatchObject({
+      kind: 'serverFault',
+      status: 500,
+    })
     await expect.poll(() => server.openSockets, { timeout: 8000 }).toBe(idleSockets)
   })
 
   it('closes and rejects channels when the context becomes read-only', async () => {
-    const channel = await session.connect(exec)
+    const channel = await session.connect(execRequest)
     settings.change({ protectedIds: [session.context] })
     expect(session.isReadOnly).toBe(true)
     expect((await channel.closed).error).toMatchObject({ kind: 'invalid', reason: 'ProtectedContext' })
     const before = server.requests.length
-    expect(await expectError(session.connect(exec))).toMatchObject({
+    expect(await expectError(session.connect(execRequest))).toMatchObject({
       kind: 'invalid',
       reason: 'ProtectedContext',
       message: expect.stringContaining('read-only'),
@@ -246,7 +261,7 @@ describe('opening', () => {
 
 describe('an open channel', () => {
   it('carries messages of any size both ways, in order', async () => {
-    const channel = await session.connect(exec)
+    const channel = await session.connect(execRequest)
     const sizes = [0, 1, 125, 126, 65_535, 65_536, 3_000_000]
     const sent = sizes.map((size, index) => Buffer.alloc(size, index + 1))
     for (const bytes of sent) await channel.send(bytes)
@@ -278,9 +293,9 @@ describe('an open channel', () => {
       }
       next()
     }
-    const channel = await session.connect(exec)
-    const stalledAt = await waitUntilStable(() => sent)
-    expect(stalledAt).toBeLessThan(total / 2)
+    const channel = await session.connect(execRequest)
+    const sentBeforeStall = await waitUntilStable(() => sent)
+    expect(sentBeforeStall).toBeLessThan(total / 2)
     let index = 0
     for await (const bytes of channel.messages) {
       expect([bytes.byteLength, bytes[0]]).toEqual([100_000, index % 256])
@@ -296,7 +311,7 @@ describe('an open channel', () => {
       socket.send('b')
       socket.close(4000, 'shutting down')
     }
-    const channel = await session.connect(exec)
+    const channel = await session.connect(execRequest)
     expect(await channel.closed).toEqual({ code: 4000, reason: 'shutting down' })
     expect(await read(channel, 9)).toEqual(['a', 'b'])
     expect(await expectError(channel.send(Buffer.from('c')))).toMatchObject({ kind: 'unreachable' })
@@ -304,20 +319,20 @@ describe('an open channel', () => {
 
   it('reports code 1006 if the socket closes without a close frame', async () => {
     server.onChannel = (_socket, connection) => connection.destroy()
-    const channel = await session.connect(exec)
+    const channel = await session.connect(execRequest)
     const { code, error } = await channel.closed
-    expect([code, error?.kind, error?.resource]).toEqual([1006, 'unreachable', exec.purpose])
+    expect([code, error?.kind, error?.resource]).toEqual([1006, 'unreachable', execRequest.purpose])
     expect(await read(channel, 1)).toEqual([])
   })
 
   it('fails on invalid frames', async () => {
     server.onChannel = (_socket, connection) => connection.write(Buffer.alloc(100, 0xff))
-    const { closed } = await session.connect(exec)
+    const { closed } = await session.connect(execRequest)
     expect((await closed).error?.kind).toBe('unreachable')
   })
 
   it('closes with its session and leaks no sockets or timers', async () => {
-    const channels = await Promise.all([1, 2, 3].map(() => session.connect(exec)))
+    const channels = await Promise.all([1, 2, 3].map(() => session.connect(execRequest)))
     session.close()
     for (const channel of channels)
       expect((await channel.closed).error).toMatchObject({ kind: 'cancelled', reason: 'ContextClosed' })
@@ -326,7 +341,7 @@ describe('an open channel', () => {
   })
 
   it('survives a system wake-up', async () => {
-    const channel = await session.connect(exec)
+    const channel = await session.connect(execRequest)
     session.wake()
     await expect.poll(() => server.requestsTo('/version').length).toBe(2)
     await channel.send(Buffer.from('a'))
@@ -357,7 +372,7 @@ describe('heartbeat', () => {
   test('keeps an idle channel open while the server responds to pings', async () => {
     let pings = 0
     server.onChannel = socket => socket.on('ping', () => pings++)
-    const channel = await session.connect(exec)
+    const channel = await session.connect(execRequest)
     await expect.poll(() => pings, { timeout: 10_000 }).toBeGreaterThan(20)
     await channel.send(Buffer.from('still there'))
     channel.close()
@@ -368,7 +383,7 @@ describe('heartbeat', () => {
     server.onChannel = (_socket, rawSocket) => {
       connection = rawSocket.pause()
     }
-    const channel = await session.connect(exec)
+    const channel = await session.connect(execRequest)
     const { error } = await channel.closed
     expect(error).toMatchObject({ kind: 'unreachable', reason: 'CHANNEL_SILENT' })
     connection?.resume()
@@ -380,7 +395,7 @@ describe('heartbeat', () => {
     server.onChannel = (_socket, rawSocket) => {
       connection = rawSocket.pause()
     }
-    const channel = await session.connect(exec)
+    const channel = await session.connect(execRequest)
     await channel.send(Buffer.alloc(5000))
     const initialProbes = server.requestsTo('/version').length
     await expect

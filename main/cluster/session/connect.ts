@@ -6,7 +6,7 @@ import { networkFailure } from './failure.ts'
 import { type HandshakeResponse, handshake } from './handshake.ts'
 import type { Link, Route } from './link.ts'
 import { orAborted } from './orAborted.ts'
-import { flatHeaders } from './response.ts'
+import { flattenHeaders } from './response.ts'
 import { statusError } from './statusError.ts'
 import type { ChannelRequest, ChannelSocket } from './types.ts'
 
@@ -78,7 +78,7 @@ function upgradeError(
   { purpose, path }: ChannelRequest,
   { context, explainRejection }: ConnectOptions,
 ): AppError {
-  const error = statusError({ status, headers: flatHeaders(headers), text }, context, purpose)
+  const error = statusError({ status, headers: flattenHeaders(headers), text }, context, purpose)
   if (status === 403 && error.body.message.includes('cannot get resource')) {
     const message = `${error.body.message}. Gatehouse connects with a WebSocket, which requires both "get" and "create" on pods/${path.split('/').at(-1)}. kubectl can fall back to SPDY, which requires only "create". Add the "get" verb to the user’s Role or ClusterRole.`
     return new AppError({ ...error.body, message })

@@ -75,7 +75,7 @@ function plugin(script: string, overrides: Partial<ExecPlugin> = {}): Partial<Re
   }
   return { authentication: { type: 'exec', plugin: exec } }
 }
-const runs = () => {
+const countPluginRuns = () => {
   try {
     return readFileSync(tempPath('runs'), 'utf8').trim().split('\n').length
   } catch {
@@ -83,7 +83,7 @@ const runs = () => {
   }
 }
 /** Returns a script that prints an ExecCredential. `status` is a JavaScript expression. */
-const credential = (status: string) =>
+const printCredential = (status: string) =>
   `console.log(JSON.stringify({ apiVersion: 'client.authentication.k8s.io/v1', kind: 'ExecCredential', status: ${status} }))`
 /** Runs the script with the first line of input in `line`. Exits with 7 if there is no input. */
 const onInput = (script: string) =>
@@ -144,38 +144,40 @@ test('reports a missing token file unless there is a fallback token', async () =
 })
 
 test('a plugin runs once for many requests', async () => {
-  const session = open(plugin(credential('{"token":"t"}')))
+  const session = open(plugin(printCredential('{"token":"t"}')))
   await Promise.all([waitForState(session), ...Array.from({ length: 20 }, () => get(session))])
-  expect(runs()).toBe(1)
+  expect(countPluginRuns()).toBe(1)
   expect(new Set(authHeaders())).toEqual(new Set(['Bearer t']))
 })
 
 test('a plugin runs again when its credential is about to expire', async () => {
   const clock = new TestClock()
-  const soon = new Date(Date.now() + 60_000).toISOString()
-  const session = open(plugin(credential(`{"token":"t","expirationTimestamp":"${soon}"}`)), { clock })
+  const expiresAt = new Date(Date.now() + 60_000).toISOString()
+  const session = open(plugin(printCredential(`{"token":"t","expirationTimestamp":"${expiresAt}"}`)), {
+    clock,
+  })
   await waitForState(session, ({ userName }) => userName !== undefined)
-  expect(runs()).toBe(1)
+  expect(countPluginRuns()).toBe(1)
   clock.advance(51_000)
   await get(session)
   await get(session)
-  expect(runs()).toBe(2)
+  expect(countPluginRuns()).toBe(2)
 })
 
 test('reruns the plugin once for concurrent 401 responses', async () => {
-  const script = credential("{ token: 't' + fs.readFileSync(at('runs'), 'utf8').match(/run/g).length }")
+  const script = printCredential("{ token: 't' + fs.readFileSync(at('runs'), 'utf8').match(/run/g).length }")
   const session = open(plugin(script))
   await waitForState(session, ({ userName }) => userName !== undefined)
   acceptOnly('t2')
   await Promise.all(Array.from({ length: 10 }, () => get(session)))
-  expect(runs()).toBe(2)
+  expect(countPluginRuns()).toBe(2)
   acceptOnly('none')
   await expect(get(session)).rejects.toMatchObject({ body: { kind: 'loginNeeded' } })
   expect(session.state.get().phase).toBe('loginNeeded')
-  const after = runs()
+  const runCount = countPluginRuns()
   session.wake()
   await expect(get(session)).rejects.toMatchObject({ body: { kind: 'loginNeeded' } })
-  expect(runs()).toBe(after)
+  expect(countPluginRuns()).toBe(runCount)
 })
 
 test('passes cluster info, arguments and environment variables to the plugin', async () => {
@@ -183,7 +185,7 @@ test('passes cluster info, arguments and environment variables to the plugin', a
   const overrides = plugin(
     `fs.writeFileSync(at('info'), process.env.KUBERNETES_EXEC_INFO)
     fs.writeFileSync(at('env'), process.env.A + '-' + process.argv[2])
-    ${credential('{"token":"t"}')}`,
+    ${printCredential('{"token":"t"}')}`,
     {
       args: ['x y'],
       env: [{ name: 'A', value: 'b c' }],
@@ -217,15 +219,15 @@ test.each([
   ['prints another kind', `console.log('{"kind":"Pod"}')`, {}, /kind is Pod/, null],
   [
     'prints another version',
-    credential('{"token":"t"}').replace('/v1', '/v1beta1'),
+    printCredential('{"token":"t"}').replace('/v1', '/v1beta1'),
     {},
     /v1beta1 instead of/,
     null,
   ],
-  ['prints an empty status', credential('{}'), {}, /neither a token/, null],
+  ['prints an empty status', printCredential('{}'), {}, /neither a token/, null],
   [
     'prints a certificate without a key',
-    credential('{"clientCertificateData":"x"}'),
+    printCredential('{"clientCertificateData":"x"}'),
     {},
     /must both be set/,
     null,
@@ -263,19 +265,19 @@ const { signal } = new AbortController()
 function openWithPrompt(context: Partial<ResolvedContext>) {
   const signIns = new SignIns()
   const session = open(context, { signIns })
-  const prompt = async (): Promise<number> => {
+  const waitForPrompt = async (): Promise<number> => {
     await expect.poll(() => signIns.running.get()[0]?.output.length).toBeGreaterThan(0)
     return signIns.running.get()[0]!.id
   }
-  return { signIns, session, prompt }
+  return { signIns, session, waitForPrompt }
 }
 
 test.each(['IfAvailable', 'Always'])(
   'interactiveMode %s gets input from the window',
   async interactiveMode => {
-    const script = `console.error('https://login.test/a'); ${onInput(credential('{ token: line }'))}`
-    const { signIns, session, prompt } = openWithPrompt(plugin(script, { interactiveMode }))
-    const id = await prompt()
+    const script = `console.error('https://login.test/a'); ${onInput(printCredential('{ token: line }'))}`
+    const { signIns, session, waitForPrompt } = openWithPrompt(plugin(script, { interactiveMode }))
+    const id = await waitForPrompt()
     expect(['a', 'b'].map(page => signIns.hasLink(`https://login.test/${page}`))).toEqual([true, false])
     await signIns.handlers['signIns.input']({ id, line: '123456' }, signal)
     await waitForState(session)
@@ -290,27 +292,27 @@ test('interactiveMode Never gets no input', async () => {
 })
 
 test('does not rerun the plugin after a canceled sign-in, even if no request was waiting', async () => {
-  const { signIns, session, prompt } = openWithPrompt(plugin(credential('{"token":"t"}')))
+  const { signIns, session, waitForPrompt } = openWithPrompt(plugin(printCredential('{"token":"t"}')))
   await waitForState(session, ({ userName }) => userName !== undefined)
   plugin(`console.error('Code:'); ${onInput('')}`)
   acceptOnly('other')
-  const abandoned = new AbortController()
-  const request = session.request(getRequest('/version', { signal: abandoned.signal }))
-  const id = await prompt()
-  abandoned.abort()
+  const controller = new AbortController()
+  const request = session.request(getRequest('/version', { signal: controller.signal }))
+  const id = await waitForPrompt()
+  controller.abort()
   await expect(request).rejects.toThrow()
   await signIns.handlers['signIns.cancel']({ id }, signal)
   await waitForState(session, ({ phase }) => phase === 'loginNeeded')
   await expect(get(session)).rejects.toThrow('canceled')
-  expect(runs()).toBe(2)
+  expect(countPluginRuns()).toBe(2)
 })
 
 test('Cancel stops a plugin and its children', async () => {
   const script = `const { pid } = require('child_process').spawn(process.execPath, ['-e', '${keepRunning}'])
     fs.writeFileSync(at('child'), String(pid))
     console.error('waiting')`
-  const { signIns, session, prompt } = openWithPrompt(plugin(script))
-  await signIns.handlers['signIns.cancel']({ id: await prompt() }, signal)
+  const { signIns, session, waitForPrompt } = openWithPrompt(plugin(script))
+  await signIns.handlers['signIns.cancel']({ id: await waitForPrompt() }, signal)
   expect((await waitForState(session)).reason?.message).toBe('Sign-in was canceled.')
   const child = Number(readFileSync(tempPath('child'), 'utf8'))
   await expect.poll(() => isRunning(child)).toBe(false)
@@ -318,7 +320,7 @@ test('Cancel stops a plugin and its children', async () => {
 
 test('stops a running plugin when the session closes', async () => {
   const session = open(plugin(`fs.writeFileSync(at('pid'), String(process.pid)); ${keepRunning}`))
-  await expect.poll(runs).toBe(1)
+  await expect.poll(countPluginRuns).toBe(1)
   await expect.poll(() => readFileSync(tempPath('pid'), 'utf8')).not.toBe('')
   const pid = Number(readFileSync(tempPath('pid'), 'utf8'))
   session.close()
@@ -339,8 +341,8 @@ test('uses a client certificate returned by the plugin', async () => {
   const ca = new TestCa()
   const pair = ca.issue('IP:127.0.0.1')
   const jane = ca.issue('', { subject: '/CN=jane' })
-  const secure = await new TestServer({ ...pair, ca: ca.pair.cert }).listen()
-  servers.push(secure)
+  const tlsServer = await new TestServer({ ...pair, ca: ca.pair.cert }).listen()
+  servers.push(tlsServer)
   writeFileSync(
     tempPath('out'),
     JSON.stringify({
@@ -351,7 +353,7 @@ test('uses a client certificate returned by the plugin', async () => {
   )
   const session = open({
     ...plugin("process.stdout.write(fs.readFileSync(at('out')))"),
-    server: `https://127.0.0.1:${secure.port}`,
+    server: `https://127.0.0.1:${tlsServer.port}`,
     tls: {
       ca: { type: 'data', base64: Buffer.from(ca.pair.cert).toString('base64') },
       serverName: '',
@@ -359,8 +361,8 @@ test('uses a client certificate returned by the plugin', async () => {
     },
   })
   expect((await waitForState(session)).phase).toBe('ready')
-  expect(secure.requests[0]).toMatchObject({ client: 'jane' })
-  expect(secure.requests[0]?.headers.authorization).toBeUndefined()
+  expect(tlsServer.requests[0]).toMatchObject({ client: 'jane' })
+  expect(tlsServer.requests[0]?.headers.authorization).toBeUndefined()
 })
 
 test.skipIf(process.platform === 'win32')(
@@ -373,7 +375,7 @@ test.skipIf(process.platform === 'win32')(
     )()
     expect(pluginPath).toBe(`/bin:${folder}`)
     symlinkSync(process.execPath, tempPath('plugin'))
-    const session = open(plugin(credential('{"token":"t"}'), { command: 'plugin' }), { pluginPath })
+    const session = open(plugin(printCredential('{"token":"t"}'), { command: 'plugin' }), { pluginPath })
     expect((await waitForState(session)).phase).toBe('ready')
   },
 )

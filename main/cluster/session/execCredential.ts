@@ -36,9 +36,9 @@ export class ExecCredential implements Credential {
   readonly #context: ResolvedContext
   readonly #plugin: ExecPlugin
   readonly #options: ExecOptions
-  readonly #closed = new AbortController()
+  readonly #abort = new AbortController()
   #cached: CachedGrant | null = null
-  #running: Promise<CachedGrant> | null = null
+  #activeRun: Promise<CachedGrant> | null = null
 
   constructor(context: ResolvedContext, plugin: ExecPlugin, options: ExecOptions) {
     this.#context = context
@@ -55,7 +55,7 @@ export class ExecCredential implements Credential {
 
   async renew(rejected: Grant): Promise<boolean> {
     // Another request may already have renewed the credential.
-    if (this.#running === null && this.#cached !== null && this.#cached !== rejected) return true
+    if (this.#activeRun === null && this.#cached !== null && this.#cached !== rejected) return true
     await this.#run()
     return true
   }
@@ -65,19 +65,19 @@ export class ExecCredential implements Credential {
   }
 
   close(): void {
-    this.#closed.abort()
+    this.#abort.abort()
   }
 
   #run(): Promise<CachedGrant> {
-    this.#running ??= this.#runOnce()
+    this.#activeRun ??= this.#runOnce()
       .catch((error: unknown) => {
-        if (error instanceof AppError && !this.#closed.signal.aborted) this.#options.onSignInFailure?.(error)
+        if (error instanceof AppError && !this.#abort.signal.aborted) this.#options.onSignInFailure?.(error)
         throw error
       })
       .finally(() => {
-        this.#running = null
+        this.#activeRun = null
       })
-    return this.#running
+    return this.#activeRun
   }
 
   async #runOnce(): Promise<CachedGrant> {
@@ -100,7 +100,7 @@ export class ExecCredential implements Credential {
       ),
       isInteractive,
       clock,
-      signal: this.#closed.signal,
+      signal: this.#abort.signal,
     })
     this.#cached = this.#toGrant(outcome)
     return this.#cached
@@ -108,8 +108,8 @@ export class ExecCredential implements Credential {
 
   async #locate(): Promise<{ readonly command: string; readonly env: Environment }> {
     const { command: name, installHint } = this.#plugin
-    const onPath = await findCommand(name, this.#options.env)
-    if (onPath !== null) return { command: onPath, env: this.#options.env }
+    const executable = await findCommand(name, this.#options.env)
+    if (executable !== null) return { command: executable, env: this.#options.env }
     const env = { ...this.#options.env, PATH: await this.#options.pluginPath() }
     const command = await findCommand(name, env)
     if (command !== null) return { command, env }
@@ -123,7 +123,7 @@ export class ExecCredential implements Credential {
     const { apiVersion, clusterInfo, provideClusterInfo, env } = this.#plugin
     const { 'certificate-authority': _file, ...cluster } = clusterInfo
     const { ca } = this.#context.tls
-    const data =
+    const caPem =
       provideClusterInfo && ca?.type === 'file'
         ? await readMaterial(ca, `CA certificate of the ${this.#context.clusterLabel}`, this.#context)
         : null
@@ -131,7 +131,7 @@ export class ExecCredential implements Credential {
       ...(provideClusterInfo && {
         cluster: {
           ...cluster,
-          ...(data !== null && { 'certificate-authority-data': Buffer.from(data).toString('base64') }),
+          ...(caPem !== null && { 'certificate-authority-data': Buffer.from(caPem).toString('base64') }),
         },
       }),
       interactive,
@@ -144,7 +144,7 @@ export class ExecCredential implements Credential {
 
   #toGrant(outcome: PluginOutcome): CachedGrant {
     const name = formatCommandLine(this.#plugin.command, this.#plugin.args)
-    if (this.#closed.signal.aborted) {
+    if (this.#abort.signal.aborted) {
       throw new AppError({ kind: 'cancelled', context: this.#context.id, message: 'The context was closed.' })
     }
     if (outcome.type === 'cancelled') throw this.#loginError('Sign-in was canceled.')

@@ -49,7 +49,7 @@ function open(target: Parameters<typeof openTestSession>[0], clock = new TestClo
   return session
 }
 const urlOf = (server: TestServer, scheme = 'http') => `${scheme}://127.0.0.1:${server.port}`
-const data = (pem: string) => ({ type: 'data', base64: Buffer.from(pem).toString('base64') }) as const
+const inlinePem = (pem: string) => ({ type: 'data', base64: Buffer.from(pem).toString('base64') }) as const
 const expectError = (work: Promise<unknown>): Promise<AppErrorBody> =>
   work.then(
     () => Promise.reject(new Error('expected a rejection')),
@@ -106,16 +106,16 @@ test('cancels a pending retry on abort and on session close', async () => {
   await waitForState(session, ({ userName }) => userName !== undefined)
   respondWith(server, 9, 429, { 'retry-after': '20' })
   const abort = new AbortController()
-  const [canceled, closed] = [
+  const [abortError, closeError] = [
     expectError(session.request(getRequest('/x', { signal: abort.signal }))),
     expectError(session.request(getRequest('/x'))),
   ]
   await expect.poll(() => server.requestsTo('/x').length).toBe(2)
   await new Promise(resolve => setTimeout(resolve, 50))
   abort.abort()
-  expect((await canceled).kind).toBe('cancelled')
+  expect((await abortError).kind).toBe('cancelled')
   session.close()
-  expect((await closed).kind).toBe('cancelled')
+  expect((await closeError).kind).toBe('cancelled')
   expect(clock.activeTimers).toBe(0)
 })
 
@@ -162,7 +162,7 @@ test('reconnects to an unresponsive server and ends requests on the old connecti
   const session = open(createTestContext(urlOf(server)))
   await waitForState(session, ({ userName }) => userName !== undefined)
   const watch = await session.request(getRequest('/watch', { idleTimeout: null }))
-  const ended = expectError(watch.text())
+  const watchError = expectError(watch.text())
   const { connections } = server
   const reason: AppErrorBody = {
     kind: 'unreachable',
@@ -174,7 +174,7 @@ test('reconnects to an unresponsive server and ends requests on the old connecti
   isSilent = false
   server.dropConnections()
   await waitForState(session, ({ phase }) => phase === 'ready')
-  expect((await ended).kind).toBe('unreachable')
+  expect((await watchError).kind).toBe('unreachable')
   expect(server.connections).toBeGreaterThan(connections)
   expect(session.state.get()).not.toHaveProperty('reason')
 })
@@ -232,7 +232,7 @@ test('does not start another probe while one is running', async () => {
 
 test('reports the expiry date of a server certificate', async () => {
   const server = await serve(ca.issue('IP:127.0.0.1', { isExpired: true }))
-  const tls = { ca: data(ca.pair.cert), serverName: '', insecure: false }
+  const tls = { ca: inlinePem(ca.pair.cert), serverName: '', insecure: false }
   const state = await waitForState(open(createTestContext(urlOf(server, 'https'), { tls })))
   expect(state.reason?.message).toBe(
     `The certificate of ${urlOf(server, 'https')} has expired. The expiration date was 2 January 2020 at 00:00 UTC.`,
@@ -243,9 +243,9 @@ test('reports the expiry date of a server certificate', async () => {
 test('reports an expired client certificate and recovers when it is replaced', async () => {
   const server = await serve({ ...ca.issue('IP:127.0.0.1'), ca: ca.pair.cert })
   server.handler = ({ client }, response) => client !== 'new' && json(response, 401, { kind: 'Status' })
-  const tls = { ca: data(ca.pair.cert), serverName: '', insecure: false }
-  const old = ca.issue('', { subject: '/CN=old', isExpired: true })
-  const certificate = { certificate: data(old.cert), key: data(old.key) }
+  const tls = { ca: inlinePem(ca.pair.cert), serverName: '', insecure: false }
+  const expiredPair = ca.issue('', { subject: '/CN=old', isExpired: true })
+  const certificate = { certificate: inlinePem(expiredPair.cert), key: inlinePem(expiredPair.key) }
   const session = open(createTestContext(urlOf(server, 'https'), { tls, clientCertificate: certificate }))
   const state = await waitForState(session)
   expect(state).toMatchObject({
@@ -255,10 +255,10 @@ test('reports an expired client certificate and recovers when it is replaced', a
         'The client certificate of the user "u" of /home/me/config expired on 2 January 2020 at 00:00 UTC. Renew it.',
     },
   })
-  const fresh = ca.issue('', { subject: '/CN=new' })
+  const renewedPair = ca.issue('', { subject: '/CN=new' })
   const resolved = createTestContext(urlOf(server, 'https'), {
     tls,
-    clientCertificate: { certificate: data(fresh.cert), key: data(fresh.key) },
+    clientCertificate: { certificate: inlinePem(renewedPair.cert), key: inlinePem(renewedPair.key) },
   })
   session.retarget({ type: 'kubeconfig', resolved })
   expect((await waitForState(session)).phase).toBe('ready')
@@ -267,7 +267,7 @@ test('reports an expired client certificate and recovers when it is replaced', a
 test('trusts a restarted server with a new certificate from the same CA', async () => {
   const server = await serve(ca.issue('IP:127.0.0.1'))
   const { port } = server
-  const tls = { ca: data(ca.pair.cert), serverName: '', insecure: false }
+  const tls = { ca: inlinePem(ca.pair.cert), serverName: '', insecure: false }
   const session = open(
     createTestContext(urlOf(server, 'https'), { tls, authentication: token('t') }),
     new TestClock(10),
@@ -275,8 +275,8 @@ test('trusts a restarted server with a new certificate from the same CA', async 
   await waitForState(session)
   await server.close()
   await expectError(session.request(getRequest('/version')))
-  const next = await new TestServer(ca.issue('IP:127.0.0.1')).listen(port)
-  servers.push(next)
+  const restartedServer = await new TestServer(ca.issue('IP:127.0.0.1')).listen(port)
+  servers.push(restartedServer)
   await waitForState(session, ({ phase }) => phase === 'ready')
-  await expect.poll(() => next.requests.length).toBeGreaterThan(0)
+  await expect.poll(() => restartedServer.requests.length).toBeGreaterThan(0)
 })

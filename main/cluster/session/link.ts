@@ -53,12 +53,12 @@ export class Link {
   readonly #target: SessionTarget
   readonly #clock: Clock
   readonly #credential: Credential
-  readonly #retired = new Set<Dispatcher>()
-  #pool: Pools | null = null
+  readonly #retiredPools = new Set<Dispatcher>()
+  #pools: Pools | null = null
   #fingerprint = ''
   #certificate: CertificatePair | null = null
   #readAt = Number.NEGATIVE_INFINITY
-  #loading: Promise<Pools> | null = null
+  #pendingLoad: Promise<Pools> | null = null
   #isClosed = false
 
   constructor(context: string, target: SessionTarget, options: LinkOptions) {
@@ -106,22 +106,22 @@ export class Link {
 
   /** Renews rejected credentials. Returns false if there are no newer ones. */
   async renew(rejected: Grant): Promise<boolean> {
-    const before = this.#fingerprint
+    const oldFingerprint = this.#fingerprint
     const isRenewed = await this.#credential.renew(rejected)
     if (!this.#usesFiles) return isRenewed
     this.#readAt = Number.NEGATIVE_INFINITY
     await this.#getPools(rejected.certificate)
-    return isRenewed || this.#fingerprint !== before
+    return isRenewed || this.#fingerprint !== oldFingerprint
   }
 
   /** Whether new credentials are available without running a plugin or prompting the user. */
   async hasChanged(rejected: Grant | null): Promise<boolean> {
-    const before = this.#fingerprint
+    const oldFingerprint = this.#fingerprint
     if (this.#usesFiles && rejected !== null) {
       this.#readAt = Number.NEGATIVE_INFINITY
       await this.#getPools(rejected.certificate)
     }
-    return this.#fingerprint !== before || (await this.#credential.hasChanged(rejected))
+    return this.#fingerprint !== oldFingerprint || (await this.#credential.hasChanged(rejected))
   }
 
   /**
@@ -129,14 +129,14 @@ export class Link {
    * streams, to be called once the new ones have been tested.
    */
   replaceConnections(): () => void {
-    const old = this.#pool?.requests ?? null
-    this.#pool = null
+    const old = this.#pools?.requests ?? null
+    this.#pools = null
     this.#fingerprint = ''
     this.#readAt = Number.NEGATIVE_INFINITY
     if (old === null) return () => undefined
-    this.#retired.add(old)
+    this.#retiredPools.add(old)
     return () => {
-      this.#retired.delete(old)
+      this.#retiredPools.delete(old)
       void old.destroy()
     }
   }
@@ -153,10 +153,10 @@ export class Link {
   close(): void {
     this.#isClosed = true
     this.#credential.close()
-    if (this.#pool !== null) destroy(this.#pool)
-    for (const pool of this.#retired) void pool.destroy()
-    this.#pool = null
-    this.#retired.clear()
+    if (this.#pools !== null) destroy(this.#pools)
+    for (const pool of this.#retiredPools) void pool.destroy()
+    this.#pools = null
+    this.#retiredPools.clear()
   }
 
   get #usesFiles(): boolean {
@@ -173,23 +173,23 @@ export class Link {
     const isCurrent =
       certificate === this.#certificate &&
       (!this.#usesFiles || this.#clock.elapsed() - this.#readAt < rereadIntervalMs)
-    if (this.#pool !== null && isCurrent) return this.#pool
-    this.#loading ??= this.#load(certificate).finally(() => {
-      this.#loading = null
+    if (this.#pools !== null && isCurrent) return this.#pools
+    this.#pendingLoad ??= this.#load(certificate).finally(() => {
+      this.#pendingLoad = null
     })
-    return this.#loading
+    return this.#pendingLoad
   }
 
   async #load(certificate: CertificatePair | null): Promise<Pools> {
     const { fingerprint, transport } = await this.#loadTransport(certificate)
     this.#certificate = certificate
     this.#readAt = this.#clock.elapsed()
-    if (this.#pool !== null && fingerprint === this.#fingerprint) return this.#pool
-    if (this.#pool !== null) this.#retire(this.#pool.requests)
+    if (this.#pools !== null && fingerprint === this.#fingerprint) return this.#pools
+    if (this.#pools !== null) this.#retire(this.#pools.requests)
     const pool = { requests: createTransport(transport), channels: createTransport(transport) }
     if (this.#isClosed) destroy(pool)
     this.#fingerprint = fingerprint
-    this.#pool = pool
+    this.#pools = pool
     return pool
   }
 
@@ -216,8 +216,8 @@ export class Link {
   }
 
   #retire(pool: Dispatcher): void {
-    this.#retired.add(pool)
-    const remove = (): unknown => this.#retired.delete(pool)
+    this.#retiredPools.add(pool)
+    const remove = (): unknown => this.#retiredPools.delete(pool)
     pool.close().then(remove, remove)
   }
 }

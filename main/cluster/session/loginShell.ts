@@ -25,10 +25,10 @@ export async function loadShellEnvironment(
  * once.
  */
 export function createPluginPathLoader(env: Environment, clock: Clock): () => Promise<string> {
-  let login: Promise<Environment | null> | undefined
+  let loginEnv: Promise<Environment | null> | undefined
   return async () => {
-    login ??= readLoginShell(env, process.platform, clock)
-    const folders = [env.PATH ?? env.Path, (await login)?.PATH].flatMap(
+    loginEnv ??= readLoginShell(env, process.platform, clock)
+    const folders = [env.PATH ?? env.Path, (await loginEnv)?.PATH].flatMap(
       list => list?.split(path.delimiter) ?? [],
     )
     return [...new Set(folders)].join(path.delimiter)

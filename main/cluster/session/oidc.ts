@@ -32,12 +32,12 @@ export class OidcCredential implements Credential {
   readonly #provider: OidcProvider
   readonly #options: OidcOptions
   readonly #issuer: OidcIssuer
-  readonly #closed = new AbortController()
+  readonly #abort = new AbortController()
   /** The tokens last seen in the file. */
   #tokens: OidcTokens
   readonly #userKey: string
   #grant: Grant | null = null
-  #refreshing: Promise<void> | null = null
+  #activeRefresh: Promise<void> | null = null
 
   constructor(context: ResolvedContext, provider: OidcProvider, options: OidcOptions) {
     this.#options = options
@@ -65,7 +65,7 @@ export class OidcCredential implements Credential {
   }
 
   close(): void {
-    this.#closed.abort()
+    this.#abort.abort()
   }
 
   #isExpired({ idToken }: OidcTokens): boolean {
@@ -73,10 +73,10 @@ export class OidcCredential implements Credential {
   }
 
   #refresh(): Promise<void> {
-    this.#refreshing ??= this.#refreshOnce().finally(() => {
-      this.#refreshing = null
+    this.#activeRefresh ??= this.#refreshOnce().finally(() => {
+      this.#activeRefresh = null
     })
-    return this.#refreshing
+    return this.#activeRefresh
   }
 
   async #refreshOnce(): Promise<void> {
@@ -87,11 +87,11 @@ export class OidcCredential implements Credential {
     if (isFresh(this.#tokens)) return
     const { issuer, clientId } = this.#provider
     if (this.#tokens.refreshToken === '' || issuer === '' || clientId === '') {
-      throw this.#issuer.failure(
+      throw this.#issuer.loginError(
         'the token has expired or was rejected, and the kubeconfig is missing refresh-token, idp-issuer-url or client-id',
       )
     }
-    const { signal } = this.#closed
+    const { signal } = this.#abort
     const endpoint = await this.#issuer.fetchTokenEndpoint(signal)
     this.#tokens = await updateOidcTokens(
       this.#provider,
@@ -100,7 +100,7 @@ export class OidcCredential implements Credential {
         this.#registerSecrets(isFresh(stored) ? stored : await this.#exchange(endpoint, stored.refreshToken)),
     )
     unsavedTokens.delete(this.#userKey)
-    if (this.#tokens.idToken === '') throw this.#issuer.failure('the issuer returned no id_token')
+    if (this.#tokens.idToken === '') throw this.#issuer.loginError('the issuer returned no id_token')
   }
 
   async #exchange(endpoint: string, usedToken: string): Promise<OidcTokens> {

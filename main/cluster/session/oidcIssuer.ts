@@ -44,7 +44,7 @@ export class OidcIssuer {
     const { value, statusCode } = await this.#fetch(address, { method: 'GET', signal })
     this.#checkAvailable(statusCode)
     const endpoint = textAt(value, 'token_endpoint')
-    if (endpoint === '') throw this.failure(`${address} returned no token_endpoint (status ${statusCode})`)
+    if (endpoint === '') throw this.loginError(`${address} returned no token_endpoint (status ${statusCode})`)
     return endpoint
   }
 
@@ -60,8 +60,8 @@ export class OidcIssuer {
         ),
       })
     // Issuers accept client credentials in the header or in the form. Go tries them in this order.
-    const basic = btoa(`${encodeURIComponent(clientId)}:${encodeURIComponent(clientSecret)}`)
-    let response = await post({}, { authorization: `Basic ${basic}` })
+    const basicAuth = btoa(`${encodeURIComponent(clientId)}:${encodeURIComponent(clientSecret)}`)
+    let response = await post({}, { authorization: `Basic ${basicAuth}` })
     if (response.statusCode >= 400) {
       response = await post({ client_id: clientId, ...(clientSecret && { client_secret: clientSecret }) }, {})
     }
@@ -70,10 +70,10 @@ export class OidcIssuer {
     if (response.statusCode < 300) return { idToken: field('id_token'), refreshToken: field('refresh_token') }
     const reason =
       field('error_description') || field('error') || `${endpoint} returned status ${response.statusCode}`
-    throw this.failure(reason.replaceAll(refreshToken, '…'))
+    throw this.loginError(reason.replaceAll(refreshToken, '…'))
   }
 
-  failure(reason: string): AppError {
+  loginError(reason: string): AppError {
     const { id, userLabel } = this.#context
     const message = redactText(`Cannot refresh the ID token for ${userLabel}: ${reason}. Sign in again.`)
     return new AppError({ kind: 'loginNeeded', context: id, message, reason: 'Oidc' })
@@ -90,7 +90,7 @@ export class OidcIssuer {
     const url = URL.parse(address)
     const protocols = this.#provider.issuer.startsWith('http:') ? ['http:', 'https:'] : ['https:']
     if (url === null || !protocols.includes(url.protocol))
-      throw this.failure(`${address} is not an HTTPS URL`)
+      throw this.loginError(`${address} is not an HTTPS URL`)
     const response = await this.#send(url, request)
     const next = getRedirectUrl(response, address)
     if (next === null || redirects === maxRedirects) return response

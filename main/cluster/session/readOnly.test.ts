@@ -100,14 +100,14 @@ function randomRequest(random: () => number): ApiRequest {
   const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)] as T
   const isNearValid = random() < 0.5
   const names = Array.from({ length: Math.floor(random() * 4) }, () => pick(encodings)(pick(segments)))
-  const inNamespace = random() < 0.5 ? ['namespaces', 'a', pick(resources)] : []
+  const namespaceSegments = random() < 0.5 ? ['namespaces', 'a', pick(resources)] : []
   const subresource = random() < 0.3 ? [] : [pick(subresources)]
-  const nearValid = ['namespaces', 'a', pick(resources), 'x', ...subresource]
+  const nearValidSegments = ['namespaces', 'a', pick(resources), 'x', ...subresource]
   const request = {
     method: pick(methods),
     path: [
       isNearValid ? pick(['/api/v1', '/apis/apps/v1']) : pick(roots),
-      ...(isNearValid ? nearValid : [...inNamespace, ...names]),
+      ...(isNearValid ? nearValidSegments : [...namespaceSegments, ...names]),
     ].join('/'),
     query: isNearValid ? { dryRun: 'All' } : pick(queries),
     headers: isNearValid ? undefined : pick(headers),
@@ -124,14 +124,14 @@ function randomRequest(random: () => number): ApiRequest {
 
 it('sends only reads and dry runs when given random requests', async () => {
   const random = seededRandom(20260729)
-  let rejected = 0
+  let rejectedCount = 0
   for (let count = 0; count < 6000; count++) {
     try {
       const response = await session.request(randomRequest(random))
       response.dispose()
     } catch (error) {
       if (!isAppError(error) || error.body.reason !== 'ReadOnly') continue
-      rejected++
+      rejectedCount++
     }
   }
   const sideEffects = server.requests.flatMap(received =>
@@ -140,12 +140,12 @@ it('sends only reads and dry runs when given random requests', async () => {
   expect(sideEffects).toEqual([])
   const received = new Set(server.requests.map(({ method }) => method))
   expect([...received].sort()).toEqual(['DELETE', 'GET', 'PATCH', 'POST', 'PUT'])
-  expect(rejected).toBeGreaterThan(1000)
+  expect(rejectedCount).toBeGreaterThan(1000)
 }, 60_000)
 
 it('sends each approved write unmodified and at most once, and none in a read-only context', async () => {
   const random = seededRandom(20261201)
-  const approved: string[] = []
+  const approvedWrites: string[] = []
   const serialize = ({ method, path: requestPath, query = {}, body = '' }: ApiRequest): string =>
     [
       method,
@@ -153,41 +153,43 @@ it('sends each approved write unmodified and at most once, and none in a read-on
       JSON.stringify(Object.entries(query).map(([key, value]) => [key, String(value)])),
       body,
     ].join(' ')
-  const changes = [
+  const mutations = [
     (request: ApiRequest): ApiRequest => request,
     (request: ApiRequest): ApiRequest => ({ ...request, body: `${request.body ?? ''} ` }),
     (request: ApiRequest): ApiRequest => ({ ...request, path: `${request.path}x` }),
     (request: ApiRequest): ApiRequest => ({ ...request, query: { ...request.query, force: true } }),
     (request: ApiRequest): ApiRequest => ({ ...request, headers: { 'impersonate-user': 'u' } }),
   ]
-  const before = server.requests.length
+  const initialRequestCount = server.requests.length
   for (let count = 0; count < 6000; count++) {
     if (count === 4000) settings.change({ protectedIds: [session.context] })
     const { consent: _consent, ...request } = randomRequest(random)
     const consent = consentTo(request, 'p')
-    const change = changes[Math.floor(random() * changes.length * 2)] ?? changes[0]
-    const attempt = { ...(change?.(request) ?? request), consent }
+    const mutate = mutations[Math.floor(random() * mutations.length * 2)] ?? mutations[0]
+    const attempt = { ...(mutate?.(request) ?? request), consent }
     for (let i = 0; i < 2; i++) {
       const error = await session.request({ ...attempt }).then(
         response => response.dispose(),
         (caught: unknown) => (isAppError(caught) ? caught.body : null),
       )
       if (typeof error === 'object' && error !== null && error.reason !== undefined) continue
-      if (count < 4000 && change === changes[0]) approved.push(serialize(request))
+      if (count < 4000 && mutate === mutations[0]) approvedWrites.push(serialize(request))
     }
   }
-  const sideEffects = server.requests.slice(before).filter(received => getSideEffect(received) !== '')
+  const sideEffects = server.requests
+    .slice(initialRequestCount)
+    .filter(received => getSideEffect(received) !== '')
   const received = sideEffects.map(({ method, url, body }) => {
     const target = new URL(url, 'http://server')
     return [method, target.pathname, JSON.stringify([...target.searchParams]), body].join(' ')
   })
   expect(sideEffects.length).toBeGreaterThan(300)
   // Every write that reached the server must match its own approval.
-  const remaining = new Map<string, number>()
-  for (const item of approved) remaining.set(item, (remaining.get(item) ?? 0) + 1)
+  const unusedApprovals = new Map<string, number>()
+  for (const item of approvedWrites) unusedApprovals.set(item, (unusedApprovals.get(item) ?? 0) + 1)
   for (const item of received) {
-    expect(remaining.get(item) ?? 0, item).toBeGreaterThan(0)
-    remaining.set(item, (remaining.get(item) ?? 0) - 1)
+    expect(unusedApprovals.get(item) ?? 0, item).toBeGreaterThan(0)
+    unusedApprovals.set(item, (unusedApprovals.get(item) ?? 0) - 1)
   }
   // Plain requests must never reach exec, attach or portforward.
   expect(
@@ -208,7 +210,7 @@ it('opens only Pod exec, attach and port-forward channels, and none in a read-on
     'x/exec/y',
     'exec',
   ]
-  let rejected = 0
+  let rejectedCount = 0
   for (let count = 0; count < 3000; count++) {
     if (count === 2000) settings.change({ protectedIds: [session.context] })
     const nearValid = suffixes[Math.floor(random() * suffixes.length * 2)]
@@ -218,11 +220,11 @@ it('opens only Pod exec, attach and port-forward channels, and none in a read-on
     const error = await session
       .connect({ path: channelPath, query, protocols: ['v5.channel.k8s.io'], purpose: 'p' })
       .catch((caught: unknown) => (isAppError(caught) ? caught.body : null))
-    if (error !== null && 'reason' in error && error.reason !== undefined) rejected++
+    if (error !== null && 'reason' in error && error.reason !== undefined) rejectedCount++
     if (count >= 2000) expect(error).toMatchObject({ reason: 'ProtectedContext' })
   }
   const connections = server.requests.filter(({ headers }) => headers.upgrade !== undefined)
   expect(connections.length).toBeGreaterThan(20)
   expect(connections.filter(({ url }) => !allowedPath.test(url))).toEqual([])
-  expect(rejected).toBeGreaterThan(2000)
+  expect(rejectedCount).toBeGreaterThan(2000)
 }, 60_000)

@@ -35,7 +35,7 @@ export function isUnexpectedHtml(
 
 /** Wraps an undici response: flattens the headers, decompresses the body and converts errors to AppError. */
 export function toResponse(response: RawResponse, options: ResponseOptions): ApiResponse {
-  const headers = flatHeaders(response.headers)
+  const headers = flattenHeaders(response.headers)
   const body = decodeBody(response)
   body.once('close', options.onEnd)
   // Prevent an unhandled error event. Readers still get the error from the iterator.
@@ -88,7 +88,7 @@ export function parseJson(text: string, parse: (text: string) => unknown = JSON.
   }
 }
 
-export function flatHeaders(headers: Dispatcher.ResponseData['headers']): Record<string, string> {
+export function flattenHeaders(headers: Dispatcher.ResponseData['headers']): Record<string, string> {
   const flat: Record<string, string> = Object.create(null) as Record<string, string>
   for (const [name, value] of Object.entries(headers)) flat[name.toLowerCase()] = toArray(value).join(', ')
   return flat

@@ -18,7 +18,7 @@ import type { ApiRequest } from './types.ts'
 const path = '/api/v1/namespaces/a/pods/b'
 const patch = { method: 'PATCH', path, body: '{}', purpose: 'patch' } as const
 const dryRun = { ...patch, query: { dryRun: 'All' } }
-const confirmed = (request: ApiRequest = patch): ApiRequest => ({
+const withConsent = (request: ApiRequest = patch): ApiRequest => ({
   ...request,
   consent: consentTo(request, 'test'),
 })
@@ -55,48 +55,59 @@ test.each([
   ['a read with 503 and Retry-After', 11, getRequest(path), 503, retryAfter],
   ['a read with 503 and no Retry-After', 1, getRequest(path), 503, {}],
   ['a throttled dry run', 11, dryRun, 429, retryAfter],
-  ['a throttled write', 11, confirmed(), 429, retryAfter],
-  ['a write with 429 and no Retry-After', 1, confirmed(), 429, {}],
-  ['a write with 504', 1, confirmed(), 504, retryAfter],
-  ['a write whose retries were canceled', 1, { ...confirmed(), retrySignal: AbortSignal.abort() }, 429, retryAfter],
-  ['an eviction', 1, confirmed({ ...patch, method: 'POST', path: `${path}/eviction` }), 429, retryAfter],
+  ['a throttled write', 11, withConsent(), 429, retryAfter],
+  ['a write with 429 and no Retry-After', 1, withConsent(), 429, {}],
+  ['a write with 504', 1, withConsent(), 504, retryAfter],
+  [
+    'a write whose retries were canceled',
+    1,
+    { ...withConsent(), retrySignal: AbortSignal.abort() },
+    429,
+    retryAfter,
+  ],
+  ['an eviction', 1, withConsent({ ...patch, method: 'POST', path: `${path}/eviction` }), 429, retryAfter],
   ['a redirect loop', 11, getRequest(path), 302, { location: path }],
   ['a read redirected to a workload', 1, getRequest(path), 302, { location: `/moved${path}/proxy/` }],
   ['a redirect that drops dryRun', 1, dryRun, 307, { location: `/moved${path}` }],
-  ['a write redirected to another object', 1, confirmed(), 307, { location: `${path}2` }],
-  ['a write redirected with 302', 1, confirmed(), 302, { location: `/moved${path}` }],
+  ['a write redirected to another object', 1, withConsent(), 307, { location: `${path}2` }],
+  ['a write redirected with 302', 1, withConsent(), 302, { location: `/moved${path}` }],
 ])('%s fails after %i requests', async (_name, count, request, status, headers) => {
   const { session, requests } = await setUp(status, headers, 99)
   await expect(session.request(request)).rejects.toMatchObject({ body: { status } })
   expect(requests).toHaveLength(count)
 })
 
-const resends = [
+const retryableResponses = [
   [429, retryAfter],
   [308, { location: `/moved${path}` }],
 ] as const
 
-test.each(resends)(
+test.each(retryableResponses)(
   'resends a write after %i but does not let another request reuse its consent',
   async (status, headers) => {
     const { session, requests } = await setUp(status, headers)
-    const request = confirmed()
+    const request = withConsent()
     expect((await session.request(request)).status).toBe(200)
     await expect(session.request({ ...request })).rejects.toMatchObject({ body: { reason: 'ReadOnly' } })
     expect(requests.map(({ body }) => body)).toEqual(['{}', '{}'])
   },
 )
 
-test.each(resends)('does not resend after %i once the context is read-only', async (status, headers) => {
-  const { session, settings, requests } = await setUp(
-    status,
-    headers,
-    1,
-    () => void settings.change({ protectedContexts: ['*'] }),
-  )
-  await expect(session.request(confirmed())).rejects.toMatchObject({ body: { reason: 'ProtectedContext' } })
-  expect(requests).toHaveLength(1)
-})
+test.each(retryableResponses)(
+  'does not resend after %i once the context is read-only',
+  async (status, headers) => {
+    const { session, settings, requests } = await setUp(
+      status,
+      headers,
+      1,
+      () => void settings.change({ protectedContexts: ['*'] }),
+    )
+    await expect(session.request(withConsent())).rejects.toMatchObject({
+      body: { reason: 'ProtectedContext' },
+    })
+    expect(requests).toHaveLength(1)
+  },
+)
 
 test('does not follow a redirect to another origin', async () => {
   const other = await new TestServer().listen()

@@ -35,7 +35,7 @@ export async function send(
 
 function dispatch(route: Route, request: ApiRequest, path: string): Promise<Dispatcher.ResponseData> {
   const isWatch = request.idleTimeout === null
-  const idle = request.idleTimeout ?? defaultIdleTimeoutMs
+  const idleMs = request.idleTimeout ?? defaultIdleTimeoutMs
   return route.dispatcher.request({
     origin: route.origin,
     path,
@@ -50,8 +50,8 @@ function dispatch(route: Route, request: ApiRequest, path: string): Promise<Disp
       ...(route.headers as Record<string, string | string[]>),
     },
     body: request.body ?? null,
-    headersTimeout: isWatch ? watchHeadersTimeoutMs : idle,
-    bodyTimeout: isWatch ? 0 : idle,
+    headersTimeout: isWatch ? watchHeadersTimeoutMs : idleMs,
+    bodyTimeout: isWatch ? 0 : idleMs,
     ...(request.signal === undefined ? {} : { signal: request.signal }),
   })
 }

@@ -6,20 +6,20 @@ import { ServerErrorTracker } from './serverErrorTracker.ts'
 
 /** A manual clock whose wall time can be changed independently of its monotonic time. */
 class ManualClock implements Clock {
-  time = 0
-  date = 1_800_000_000_000
+  monotonicMs = 0
+  wallMs = 1_800_000_000_000
   timers = new Set<{ readonly at: number; readonly run: () => void }>()
-  now = () => this.date
-  elapsed = () => this.time
+  now = () => this.wallMs
+  elapsed = () => this.monotonicMs
   after(ms: number, run: () => void) {
-    const timer = { at: this.time + ms, run }
+    const timer = { at: this.monotonicMs + ms, run }
     this.timers.add(timer)
     return { cancel: () => void this.timers.delete(timer) }
   }
   advance(ms: number): void {
-    this.time += ms
-    this.date += ms
-    for (const timer of [...this.timers].filter(({ at }) => at <= this.time)) {
+    this.monotonicMs += ms
+    this.wallMs += ms
+    for (const timer of [...this.timers].filter(({ at }) => at <= this.monotonicMs)) {
       this.timers.delete(timer)
       timer.run()
     }
@@ -53,7 +53,7 @@ test('recovers even if one API group keeps failing', () => {
 
 test('stays degraded until 15 s after the last error', () => {
   const { clock, tracker, fail } = setup()
-  const since = clock.date
+  const since = clock.wallMs
   fail(corePath, 3)
   for (let count = 0; count < 12; count++) {
     clock.advance(9000)
@@ -69,12 +69,12 @@ test('stays degraded until 15 s after the last error', () => {
 test('expires errors after 30 s even if the wall clock moves back', () => {
   const { clock, tracker, fail } = setup()
   fail(corePath, 2)
-  clock.date -= 3_600_000
+  clock.wallMs -= 3_600_000
   clock.advance(31_000)
   fail(corePath, 2)
   expect(tracker.current).toBeNull()
   fail(corePath)
-  expect(tracker.current?.since).toBe(clock.date)
+  expect(tracker.current?.since).toBe(clock.wallMs)
 })
 
 test('does not blame the API server for an unreachable kubelet', () => {

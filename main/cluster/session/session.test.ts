@@ -183,8 +183,8 @@ test('sends correctly encoded impersonation headers', async () => {
   expect(values('impersonate-uid')).toEqual(['7'])
   expect(values('impersonate-group')).toEqual(['a', 'b'])
   expect(values('impersonate-extra-acme.com%2fteam')).toEqual(['x', 'y'])
-  const third = getRequest('/x', { headers: { 'impersonate-user': 'other-user' } })
-  expect(await expectError(session.request(third))).toMatchObject({ reason: 'ActsAsAnother' })
+  const impersonatedRequest = getRequest('/x', { headers: { 'impersonate-user': 'other-user' } })
+  expect(await expectError(session.request(impersonatedRequest))).toMatchObject({ reason: 'ActsAsAnother' })
   expect(server.requestsTo('/x')).toEqual([])
 })
 
@@ -204,11 +204,11 @@ test('retries reads and reviews once after a dropped connection, but never write
   expect((await session.request(getRequest('/x'))).status).toBe(200)
   const review = '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews'
   expect((await session.request({ method: 'POST', path: review, body: '{}', purpose: 'p' })).status).toBe(200)
-  const before = server.requests.length
+  const requestCountBefore = server.requests.length
   const write = { method: 'PATCH', path: '/api/v1/nodes/x', query: { dryRun: 'All' }, purpose: 'p' } as const
   expect(await expectError(session.request({ ...write, body: '{}' }))).toMatchObject({ kind: 'unreachable' })
   expect(server.requests.filter(({ method }) => method === 'PATCH')).toHaveLength(1)
-  expect(server.requests.length).toBeGreaterThan(before)
+  expect(server.requests.length).toBeGreaterThan(requestCountBefore)
 })
 
 test('blocks unapproved writes that are not dry runs', async () => {
@@ -255,12 +255,12 @@ test('cancels a request both before and after the response starts', async () => 
   const session = open(createTestContext(urlOf(server)))
   await waitForState(session)
   const abort = new AbortController()
-  const silent = session.request(getRequest('/silent', { signal: abort.signal }))
+  const unansweredRequest = session.request(getRequest('/silent', { signal: abort.signal }))
   const streaming = await session.request(getRequest('/stream', { idleTimeout: null, signal: abort.signal }))
-  const rest = expectError(streaming.text())
+  const bodyError = expectError(streaming.text())
   setTimeout(() => abort.abort(), 50)
-  expect(await expectError(silent)).toMatchObject({ kind: 'cancelled' })
-  expect(await rest).toMatchObject({ kind: 'cancelled' })
+  expect(await expectError(unansweredRequest)).toMatchObject({ kind: 'cancelled' })
+  expect(await bodyError).toMatchObject({ kind: 'cancelled' })
   expect(await expectError(session.request(getRequest('/x', { signal: abort.signal })))).toMatchObject({
     kind: 'cancelled',
   })
@@ -310,10 +310,10 @@ test('reconnects on wake and ends requests on the old connections', async () => 
   await waitForState(session)
   const watch = await session.request(getRequest('/watch', { idleTimeout: null }))
   const { connections } = server
-  const ended = expectError(watch.text())
+  const watchError = expectError(watch.text())
   session.wake()
   session.wake()
-  expect(await ended).toMatchObject({ kind: 'unreachable' })
+  expect(await watchError).toMatchObject({ kind: 'unreachable' })
   expect(server.connections).toBeGreaterThan(connections)
   expect(session.state.get().phase).toBe('ready')
 })
@@ -385,11 +385,11 @@ test('counts watches and requests until their bodies end', async () => {
 })
 
 test('a slow context does not delay another', async () => {
-  const [slow, quick] = [await serve(), await serve()]
-  slow.handler = () => true
-  open(createTestContext(urlOf(slow)))
+  const [slowServer, fastServer] = [await serve(), await serve()]
+  slowServer.handler = () => true
+  open(createTestContext(urlOf(slowServer)))
   const start = performance.now()
-  expect((await waitForState(open(createTestContext(urlOf(quick))))).phase).toBe('ready')
+  expect((await waitForState(open(createTestContext(urlOf(fastServer))))).phase).toBe('ready')
   reportBudget('session.timeout', performance.now() - start, 'ms', 2000)
 })
 

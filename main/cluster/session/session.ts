@@ -12,7 +12,7 @@ import type { SessionOptions } from './options.ts'
 import { orAborted } from './orAborted.ts'
 import { isReachable, readUserName, readVersion } from './probe.ts'
 import { isReadOnly } from './readOnly.ts'
-import { flatHeaders, isUnexpectedHtml, readLimitedText, toResponse, webPageError } from './response.ts'
+import { flattenHeaders, isUnexpectedHtml, readLimitedText, toResponse, webPageError } from './response.ts'
 import { getRetryDelay, waitToRetry } from './retry.ts'
 import { isSafeToRetry, send } from './send.ts'
 import { ServerErrorTracker } from './serverErrorTracker.ts'
@@ -59,7 +59,7 @@ class Session implements OpenedSession {
   #timer: Timer | null = null
   /** Incremented for each connection attempt, so that outdated results can be ignored. */
   #attempt = 0
-  #probes = 0
+  #activeProbes = 0
   /** Monotonic time, from `clock.elapsed()`. */
   #wokeAt = Number.NEGATIVE_INFINITY
   /** Monotonic time of the last connection attempt. */
@@ -72,7 +72,7 @@ class Session implements OpenedSession {
   readonly #errorTracker: ServerErrorTracker
   readonly #channels: Channels
   /** Aborted on close, to cancel pending retry delays. */
-  readonly #closing = new AbortController()
+  readonly #abort = new AbortController()
 
   constructor(options: SessionOptions) {
     this.#options = options
@@ -128,7 +128,7 @@ class Session implements OpenedSession {
       this.isReadOnly,
       ownValue(this.#options.settings.value.get().prometheus, this.context),
     )
-    const response = await this.#whileOpen(request, () => this.#send(request))
+    const response = await this.#runIfOpen(request, () => this.#send(request))
     this.lastResponseAt = this.#options.clock.elapsed()
     this.#reconnectIfRecovered()
     this.#measureClockSkew(response)
@@ -145,11 +145,11 @@ class Session implements OpenedSession {
   }
 
   connect(request: ChannelRequest): Promise<ChannelSocket> {
-    return this.#whileOpen(request, () => this.#channels.connect(request, this.#link))
+    return this.#runIfOpen(request, () => this.#channels.connect(request, this.#link))
   }
 
   /** Runs a request if the session is usable, and updates the session state if it fails. */
-  async #whileOpen<T>({ purpose }: Pick<ApiRequest, 'purpose'>, work: () => Promise<T>): Promise<T> {
+  async #runIfOpen<T>({ purpose }: Pick<ApiRequest, 'purpose'>, work: () => Promise<T>): Promise<T> {
     const { phase, reason } = this.state.get()
     if (phase === 'closed') throw this.#notOpenError(purpose)
     if (phase === 'loginNeeded' && reason !== undefined) throw new AppError({ ...reason, resource: purpose })
@@ -220,7 +220,7 @@ class Session implements OpenedSession {
     this.#attempt++
     this.#timer?.cancel()
     this.#setPhase('closed')
-    this.#closing.abort()
+    this.#abort.abort()
     this.#channels.close()
     this.#link.close()
   }
@@ -272,17 +272,17 @@ class Session implements OpenedSession {
 
   /** Tests the connection without switching to the `connecting` phase. */
   async #probe(): Promise<void> {
-    this.#probes++
+    this.#activeProbes++
     try {
       await this.#connect()
     } finally {
-      this.#probes--
+      this.#activeProbes--
     }
   }
 
   /** Destroys replaced connections and any requests still waiting on them. */
   #closeStaleConnections(): void {
-    for (const end of this.#staleConnections.splice(0)) end()
+    for (const destroy of this.#staleConnections.splice(0)) destroy()
   }
 
   #setReady(serverVersion: string): void {
@@ -308,7 +308,7 @@ class Session implements OpenedSession {
     const isClientExpired = /CERTIFICATE_EXPIRED/.test(reason.reason ?? '') && clientCertExpiry !== null
     const details = isClientExpired
       ? ` The client certificate expired on ${formatUtcDate(clientCertExpiry)}.`
-      : await describeValidity(reason.reason, destination, this.#closing.signal)
+      : await describeValidity(reason.reason, destination, this.#abort.signal)
     return details === '' ? reason : { ...reason, message: `${reason.message}${details}` }
   }
 
@@ -361,7 +361,7 @@ class Session implements OpenedSession {
     const { phase } = this.state.get()
     const isConnectionError = kind === 'unreachable' || reason === webPageError.reason
     if (kind === 'loginNeeded') this.#requireLogin(error.body)
-    else if (isConnectionError && phase === 'ready' && this.#probes === 0) void this.#probe()
+    else if (isConnectionError && phase === 'ready' && this.#activeProbes === 0) void this.#probe()
   }
 
   async #send(request: ApiRequest): Promise<ApiResponse> {
@@ -418,12 +418,12 @@ class Session implements OpenedSession {
             continue
           }
         }
-        const failed = { status: rawResponse.statusCode, headers: flatHeaders(rawResponse.headers), text }
-        const error = statusError(failed, this.context, request.purpose)
+        const failure = { status: rawResponse.statusCode, headers: flattenHeaders(rawResponse.headers), text }
+        const error = statusError(failure, this.context, request.purpose)
         if (isProxied) throw toProxiedError(error)
         this.#errorTracker.recordError(error.body, request.path)
         const delay = getRetryDelay(request, error.body, retries++)
-        const signals = [this.#closing.signal, request.signal, request.retrySignal]
+        const signals = [this.#abort.signal, request.signal, request.retrySignal]
         if (delay !== null && (await waitToRetry(delay, this.#options.clock, signals))) continue
         throw this.#explainRejection(error, route)
       } catch (error) {

@@ -15,11 +15,11 @@ test.each([
   'process.exit(130)',
   'process.exit(1)',
 ])('waits for a pending SIGINT before reporting a plugin that exited with %s', async script => {
-  const interrupted = new AbortController()
-  const { signIns, clock, outcome } = runInTerminal(script, interrupted.signal)
+  const controller = new AbortController()
+  const { signIns, clock, outcome } = runInTerminal(script, controller.signal)
   await expect.poll(() => clock.activeTimers).toBe(1)
   expect(signIns.running.get()).toHaveLength(1)
-  interrupted.abort()
+  controller.abort()
   await outcome
   expect(clock.activeTimers).toBe(0)
 })

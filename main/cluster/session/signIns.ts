@@ -65,7 +65,7 @@ export class SignIns {
 
   async #runInWindow(id: number, plugin: PluginRun): Promise<PluginOutcome> {
     const input = new PassThrough()
-    const canceled = new AbortController()
+    const controller = new AbortController()
     let stderr = ''
     const append = (text: string): void => {
       stderr = (stderr + text).slice(-maxOutputLength)
@@ -78,11 +78,11 @@ export class SignIns {
         // Input may be a password, so it is not echoed.
         append(line === '' ? '\n' : '[redacted]\n')
       },
-      cancel: () => canceled.abort(),
+      cancel: () => controller.abort(),
     })
     const outcome = await runProcess({
       ...plugin,
-      signal: AbortSignal.any([plugin.signal, canceled.signal]),
+      signal: AbortSignal.any([plugin.signal, controller.signal]),
       stdin: plugin.isInteractive ? input : 'ignore',
       stderr: append,
     })

@@ -5,20 +5,20 @@ const maxSamples = 50
 
 /** Tracks in-flight requests and response latency. */
 export class RequestStats {
-  #watches = 0
-  #requests = 0
+  #watchCount = 0
+  #requestCount = 0
   readonly #latencies: number[] = []
 
   /** Counts a request as in flight until the returned function is called. Repeated calls are ignored. */
   begin(isWatch: boolean): () => void {
     let isInFlight = true
-    if (isWatch) this.#watches++
-    else this.#requests++
+    if (isWatch) this.#watchCount++
+    else this.#requestCount++
     return () => {
       if (!isInFlight) return
       isInFlight = false
-      if (isWatch) this.#watches--
-      else this.#requests--
+      if (isWatch) this.#watchCount--
+      else this.#requestCount--
     }
   }
 
@@ -32,8 +32,8 @@ export class RequestStats {
     const sorted = [...this.#latencies].sort((a, b) => a - b)
     return {
       context,
-      watches: this.#watches,
-      requestsInFlight: this.#requests,
+      watches: this.#watchCount,
+      requestsInFlight: this.#requestCount,
       medianMs: sorted[Math.floor(sorted.length / 2)] ?? null,
     }
   }

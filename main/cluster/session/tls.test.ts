@@ -53,11 +53,11 @@ async function serve(pair: PemPair): Promise<TestServer> {
   servers.push(server)
   return server
 }
-const inline = (content: string): TlsMaterial => ({
+const inlinePem = (content: string): TlsMaterial => ({
   type: 'data',
   base64: Buffer.from(content).toString('base64'),
 })
-const file = (name: string, content: string): TlsMaterial => {
+const writePemFile = (name: string, content: string): TlsMaterial => {
   writeFileSync(path.join(folder, name), content)
   return { type: 'file', path: path.join(folder, name), rawPath: name }
 }
@@ -92,7 +92,7 @@ test.each([
   ['that has expired', 'expired', '', 'unreachable', /has expired/],
 ] as const)('verifies a certificate %s', async (_name, pair, serverName, phase, message) => {
   const server = await serve(pairs[pair])
-  const state = await waitForState(open(server, { ca: inline(ca.pair.cert), serverName }))
+  const state = await waitForState(open(server, { ca: inlinePem(ca.pair.cert), serverName }))
   expect(state.phase).toBe(phase)
   if (message) {
     expect(state.reason?.message).toMatch(message)
@@ -102,7 +102,7 @@ test.each([
 
 test('rejects an unknown CA before sending any token', async () => {
   const server = await serve(pairs.host)
-  for (const tls of [{ ca: inline(otherCa.pair.cert) }, {}]) {
+  for (const tls of [{ ca: inlinePem(otherCa.pair.cert) }, {}]) {
     const { reason } = await waitForState(open(server, tls))
     expect(reason?.message).toMatch(
       /not signed by the CA configured for the cluster "c" of \/home\/me\/config/,
@@ -124,24 +124,24 @@ test.each([
   ],
   [
     'an invalid CA',
-    { tls: { ca: inline('hello') } },
+    { tls: { ca: inlinePem('hello') } },
     /CA certificate of the cluster "c".*not a valid PEM certificate/,
   ],
-  ['an empty CA', { tls: { ca: inline('') } }, /not a valid PEM certificate/],
+  ['an empty CA', { tls: { ca: inlinePem('') } }, /not a valid PEM certificate/],
   [
     'an invalid key',
     { pair: { certificate: 'jane', key: 'hello' } },
     /client key of the user "u".*not a valid private key/,
   ],
   ['a mismatched key', { pair: { certificate: 'jane', key: 'joe' } }, /do not match/],
-] as const)('reports %s with its path or entry', async (_name, broken, message) => {
+] as const)('reports %s with its path or entry', async (_name, badConfig, message) => {
   const server = await serve(pairs.host)
-  const tls = 'tls' in broken ? (broken.tls as { ca: TlsMaterial }) : { ca: inline(ca.pair.cert) }
+  const tls = 'tls' in badConfig ? (badConfig.tls as { ca: TlsMaterial }) : { ca: inlinePem(ca.pair.cert) }
   const clientCertificate =
-    'pair' in broken
+    'pair' in badConfig
       ? {
-          certificate: inline(pairs[broken.pair.certificate].cert),
-          key: inline(broken.pair.key === 'joe' ? pairs.joe.key : 'hello'),
+          certificate: inlinePem(pairs[badConfig.pair.certificate].cert),
+          key: inlinePem(badConfig.pair.key === 'joe' ? pairs.joe.key : 'hello'),
         }
       : undefined
   const { reason } = await waitForState(open(server, tls, clientCertificate ? { clientCertificate } : {}))
@@ -152,20 +152,20 @@ test.each([
 test('sends a client certificate and picks up a rotated file', async () => {
   const server = await serve(pairs.host)
   const clientCertificate = {
-    certificate: file('c.crt', pairs.jane.cert),
-    key: file('c.key', pairs.jane.key),
+    certificate: writePemFile('c.crt', pairs.jane.cert),
+    key: writePemFile('c.key', pairs.jane.key),
   }
   const clock = new TestClock()
   const session = open(
     server,
-    { ca: file('ca.crt', ca.pair.cert) },
+    { ca: writePemFile('ca.crt', ca.pair.cert) },
     { authentication: { type: 'none' }, clientCertificate },
     clock,
   )
   await waitForState(session)
   expect(server.requests[0]?.client).toBe('jane')
-  file('c.crt', pairs.joe.cert)
-  file('c.key', pairs.joe.key)
+  writePemFile('c.crt', pairs.joe.cert)
+  writePemFile('c.key', pairs.joe.key)
   clock.advance(60_000)
   await session.request(getRequest('/version')).then(response => response.text())
   expect(server.requests.at(-1)?.client).toBe('joe')
@@ -174,26 +174,26 @@ test('sends a client certificate and picks up a rotated file', async () => {
 test('reloads a rejected client certificate and retries', async () => {
   const server = await serve(pairs.host)
   const clientCertificate = {
-    certificate: file('d.crt', pairs.jane.cert),
-    key: file('d.key', pairs.jane.key),
+    certificate: writePemFile('d.crt', pairs.jane.cert),
+    key: writePemFile('d.key', pairs.jane.key),
   }
   const session = open(
     server,
-    { ca: inline(ca.pair.cert) },
+    { ca: inlinePem(ca.pair.cert) },
     { authentication: { type: 'none' }, clientCertificate },
   )
   await waitForState(session)
   server.handler = ({ client }, response) => client === 'jane' && json(response, 401, {})
-  file('d.crt', pairs.joe.cert)
-  file('d.key', pairs.joe.key)
+  writePemFile('d.crt', pairs.joe.cert)
+  writePemFile('d.key', pairs.joe.key)
   expect((await session.request(getRequest('/version'))).status).toBe(200)
   expect(session.state.get().phase).toBe('ready')
 })
 
 test('reports a server that does not use TLS', async () => {
-  const plain = await new TestServer().listen()
-  servers.push(plain)
-  const { reason } = await waitForState(open(plain, { ca: inline(ca.pair.cert) }))
+  const httpServer = await new TestServer().listen()
+  servers.push(httpServer)
+  const { reason } = await waitForState(open(httpServer, { ca: inlinePem(ca.pair.cert) }))
   expect(reason?.message).toMatch(/does not use TLS|TLS handshake with/)
 })
 
@@ -212,7 +212,7 @@ async function echo(session: OpenedSession): Promise<string> {
 }
 
 /** Starts an HTTP CONNECT proxy that records its tunnels. */
-async function httpProxy(
+async function startHttpProxy(
   credentials: string,
   urlCredentials = credentials,
 ): Promise<{ readonly url: string; readonly tunnels: string[] }> {
@@ -257,8 +257,8 @@ test.each([
   'tunnels through an HTTP proxy (credentials "%s") and still verifies the host name',
   async (urlCredentials, credentials) => {
     const server = await serve(pairs.host)
-    const proxy = await httpProxy(credentials, urlCredentials)
-    const tls = { ca: inline(ca.pair.cert) }
+    const proxy = await startHttpProxy(credentials, urlCredentials)
+    const tls = { ca: inlinePem(ca.pair.cert) }
     const session = open(server, tls, { proxyUrl: proxy.url })
     expect((await waitForState(session)).phase).toBe('ready')
     expect(proxy.tunnels).toContain(`127.0.0.1:${server.port}`)
@@ -279,15 +279,15 @@ test.each([
 
 test("reports a proxy's rejection without leaking the password", async () => {
   const server = await serve(pairs.host)
-  const proxy = await httpProxy('me:pass')
+  const proxy = await startHttpProxy('me:pass')
   const proxyUrl = proxy.url.replace('pass', 'wr0ng')
-  const { reason } = await waitForState(open(server, { ca: inline(ca.pair.cert) }, { proxyUrl }))
+  const { reason } = await waitForState(open(server, { ca: inlinePem(ca.pair.cert) }, { proxyUrl }))
   expect(reason?.message).toMatch(/proxy http:\/\/127\.0\.0\.1:\d+.*407/)
   expect(JSON.stringify(reason)).not.toContain('wr0ng')
 })
 
 /** A minimal SOCKS5 proxy that supports only unauthenticated CONNECT. */
-async function socksProxy(): Promise<{ readonly url: string; readonly tunnels: number[] }> {
+async function startSocksProxy(): Promise<{ readonly url: string; readonly tunnels: number[] }> {
   const tunnels: number[] = []
   const sockets = new Set<net.Socket>()
   const proxy = net.createServer(socket => {
@@ -321,8 +321,8 @@ test.each(['socks5', 'socks5h'])(
   'tunnels through a %s proxy and still verifies the host name',
   async scheme => {
     const server = await serve(pairs.host)
-    const proxy = await socksProxy()
-    const tls = { ca: inline(ca.pair.cert) }
+    const proxy = await startSocksProxy()
+    const tls = { ca: inlinePem(ca.pair.cert) }
     const proxyUrl = `${scheme}://${proxy.url}`
     const session = open(server, tls, { proxyUrl })
     expect((await waitForState(session)).phase).toBe('ready')
@@ -344,8 +344,8 @@ test('uses the client certificate and tls-server-name for WebSockets', async () 
   const server = await serve(pairs.name)
   const session = open(
     server,
-    { ca: inline(ca.pair.cert), serverName: 'kube.example.com' },
-    { clientCertificate: { certificate: inline(pairs.jane.cert), key: inline(pairs.jane.key) } },
+    { ca: inlinePem(ca.pair.cert), serverName: 'kube.example.com' },
+    { clientCertificate: { certificate: inlinePem(pairs.jane.cert), key: inlinePem(pairs.jane.key) } },
   )
   await waitForState(session)
   expect(await echo(session)).toBe('ping')

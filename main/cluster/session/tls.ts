@@ -101,8 +101,8 @@ export async function readMaterial(
   try {
     return await readFile(material.path, 'utf8')
   } catch (error) {
-    const missing = (error as NodeJS.ErrnoException).code === 'ENOENT'
-    const reason = missing ? 'does not exist' : `cannot be read (${(error as Error).message})`
+    const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT'
+    const reason = isMissing ? 'does not exist' : `cannot be read (${(error as Error).message})`
     const configuredAs = material.rawPath === material.path ? '' : ` (configured as ${material.rawPath})`
     throw badConfig(
       context.id,

@@ -11,35 +11,35 @@ afterEach(() => {
 /** Starts a server that sends each of `replies` in turn and then stops responding. */
 async function startHangingServer(replies: readonly (string | Uint8Array)[]): Promise<{
   readonly port: number
-  readonly open: ReadonlySet<Socket>
+  readonly openSockets: ReadonlySet<Socket>
   readonly messageCount: () => number
 }> {
-  const open = new Set<Socket>()
+  const openSockets = new Set<Socket>()
   let messageCount = 0
   const server = createServer(socket => {
-    const rest = [...replies]
-    open.add(socket)
+    const pendingReplies = [...replies]
+    openSockets.add(socket)
     socket.on('data', () => {
       messageCount++
-      const reply = rest.shift()
+      const reply = pendingReplies.shift()
       if (reply !== undefined) socket.write(reply)
     })
     socket.on('error', () => undefined)
-    socket.on('close', () => open.delete(socket))
+    socket.on('close', () => openSockets.delete(socket))
   })
   servers.push(server)
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   const address = server.address()
   return {
     port: typeof address === 'object' && address !== null ? address.port : 0,
-    open,
+    openSockets,
     messageCount: () => messageCount,
   }
 }
 
-const connected = 'HTTP/1.1 200 Connection established\r\n\r\n'
-const noAuthentication = Uint8Array.of(5, 0)
-const granted = Uint8Array.of(5, 0, 0, 1, 127, 0, 0, 1, 0, 80)
+const connectReply = 'HTTP/1.1 200 Connection established\r\n\r\n'
+const socksNoAuthReply = Uint8Array.of(5, 0)
+const socksSuccessReply = Uint8Array.of(5, 0, 0, 1, 127, 0, 0, 1, 0, 80)
 
 test.each<{
   readonly name: string
@@ -53,25 +53,25 @@ test.each<{
   { name: 'an HTTPS server', scheme: 'https', proxy: '', replies: [], messages: 1 },
   { name: 'a CONNECT proxy', scheme: 'https', proxy: 'http', replies: [], messages: 1 },
   { name: 'a proxy with TLS', scheme: 'https', proxy: 'https', replies: [], messages: 1 },
-  { name: 'a server behind a tunnel', scheme: 'https', proxy: 'http', replies: [connected], messages: 2 },
+  { name: 'a server behind a tunnel', scheme: 'https', proxy: 'http', replies: [connectReply], messages: 2 },
   { name: 'a forwarding proxy', scheme: 'http', proxy: 'http', replies: [], messages: 1 },
   { name: 'a SOCKS proxy', scheme: 'https', proxy: 'socks5', replies: [], messages: 1 },
   {
     name: 'a SOCKS CONNECT request',
     scheme: 'https',
     proxy: 'socks5',
-    replies: [noAuthentication],
+    replies: [socksNoAuthReply],
     messages: 2,
   },
   {
     name: 'a server behind a SOCKS proxy',
     scheme: 'https',
     proxy: 'socks5',
-    replies: [noAuthentication, granted],
+    replies: [socksNoAuthReply, socksSuccessReply],
     messages: 3,
   },
 ])('closes pending connections on destroy if $name hangs', async testCase => {
-  const { port, open, messageCount } = await startHangingServer(testCase.replies)
+  const { port, openSockets, messageCount } = await startHangingServer(testCase.replies)
   const origin = `${testCase.scheme}://127.0.0.1:${testCase.proxy === '' ? port : 1}`
   const proxyUrl = testCase.proxy === '' ? '' : `${testCase.proxy}://127.0.0.1:${port}`
   const transport = createTransport({ origin, socketPath: '', proxyUrl, tls: {} })
@@ -81,6 +81,6 @@ test.each<{
   const start = performance.now()
   await transport.destroy()
   await expect(request).rejects.toThrow()
-  await expect.poll(() => open.size).toBe(0)
+  await expect.poll(() => openSockets.size).toBe(0)
   reportBudget('transport.timeout', performance.now() - start, 'ms', 2000)
 })

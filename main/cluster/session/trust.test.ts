@@ -11,19 +11,19 @@ import { json, type PemPair, singleContext, TestCa, TestServer } from '#test/sup
 import { getTrustOptions, trustExtraCas } from './trust.ts'
 
 /** Only Linux takes the system's CAs from SSL_CERT_FILE. */
-const onLinux = test.runIf(process.platform === 'linux')
+const linuxTest = test.runIf(process.platform === 'linux')
 const folder = mkdtempSync(path.join(tmpdir(), 'trust-'))
 /** A corporate CA in the system trust store. */
-let company: TestCa
-let cluster: TestCa
+let companyCa: TestCa
+let clusterCa: TestCa
 let pairs: { readonly company: PemPair; readonly cluster: PemPair }
 const cleanups: (() => unknown)[] = []
 
 beforeAll(() => {
-  company = new TestCa('company')
-  cluster = new TestCa('cluster')
-  pairs = { company: company.issue('IP:127.0.0.1'), cluster: cluster.issue('IP:127.0.0.1') }
-  writeFileSync(path.join(folder, 'system.pem'), company.pair.cert)
+  companyCa = new TestCa('company')
+  clusterCa = new TestCa('cluster')
+  pairs = { company: companyCa.issue('IP:127.0.0.1'), cluster: clusterCa.issue('IP:127.0.0.1') }
+  writeFileSync(path.join(folder, 'system.pem'), companyCa.pair.cert)
 })
 afterEach(async () => {
   for (const close of cleanups.splice(0)) await close()
@@ -40,11 +40,11 @@ async function serve(pair: PemPair): Promise<TestServer> {
 
 /** Opens a context in a fresh process and returns its first settled state. */
 async function connectInSubprocess(server: TestServer, overrides: object, prelude = ''): Promise<unknown> {
-  const module = (name: string): string => JSON.stringify(new URL(name, import.meta.url).href)
+  const quoteModuleUrl = (name: string): string => JSON.stringify(new URL(name, import.meta.url).href)
   const program = `
-    import { createTestContext, openTestSession, waitForState } from ${module('../../../test/support/session/open.ts')}
-    import { createSettings } from ${module('../../platform/settings/store.ts')}
-    import { systemClock } from ${module('../../../shared/async/index.ts')}
+    import { createTestContext, openTestSession, waitForState } from ${quoteModuleUrl('../../../test/support/session/open.ts')}
+    import { createSettings } from ${quoteModuleUrl('../../platform/settings/store.ts')}
+    import { systemClock } from ${quoteModuleUrl('../../../shared/async/index.ts')}
     ${prelude}
     const settings = createSettings(process.argv[1], { clock: systemClock })
     const session = openTestSession(createTestContext(process.argv[2], JSON.parse(process.argv[3])), { settings })
@@ -60,7 +60,7 @@ async function connectInSubprocess(server: TestServer, overrides: object, prelud
       `https://127.0.0.1:${server.port}`,
       JSON.stringify({
         tls: {
-          ca: { type: 'data', base64: Buffer.from(cluster.pair.cert).toString('base64') },
+          ca: { type: 'data', base64: Buffer.from(clusterCa.pair.cert).toString('base64') },
           serverName: '',
           insecure: false,
         },
@@ -72,7 +72,7 @@ async function connectInSubprocess(server: TestServer, overrides: object, prelud
   return JSON.parse(stdout)
 }
 
-onLinux('trusts a system CA for the OIDC issuer in a fresh process', async () => {
+linuxTest('trusts a system CA for the OIDC issuer in a fresh process', async () => {
   const server = await serve(pairs.cluster)
   const issuer = await serve(pairs.company)
   const url = `https://127.0.0.1:${issuer.port}`
@@ -96,7 +96,7 @@ onLinux('trusts a system CA for the OIDC issuer in a fresh process', async () =>
   })
 })
 
-onLinux('trusts a system CA for an HTTPS proxy in a fresh process', async () => {
+linuxTest('trusts a system CA for an HTTPS proxy in a fresh process', async () => {
   const server = await serve(pairs.cluster)
   const proxy = https.createServer(pairs.company).on('connect', (request, socket) => {
     const upstream = net.connect(Number(request.url?.split(':')[1]), '127.0.0.1', () => {
@@ -120,17 +120,17 @@ test('warns if the system CAs cannot be loaded, and retries on the next call', a
     .mockImplementationOnce(() => {
       throw new Error('no store')
     })
-    .mockImplementation(() => [company.pair.cert])
+    .mockImplementation(() => [companyCa.pair.cert])
   const setDefault = vi.spyOn(tls, 'setDefaultCACertificates').mockImplementation(() => undefined)
   const warnings: string[] = []
   for (let count = 0; count < 3; count++) getTrustOptions(undefined, message => warnings.push(message))
   expect(warnings).toEqual(['Cannot load the system CA certificates: no store'])
   expect(getCertificates).toHaveBeenCalledTimes(3)
-  expect(setDefault.mock.calls).toEqual([[[company.pair.cert]]])
+  expect(setDefault.mock.calls).toEqual([[[companyCa.pair.cert]]])
   vi.restoreAllMocks()
 })
 
-onLinux.each([
+linuxTest.each([
   ['lacks setDefaultCACertificates', 'delete tls.setDefaultCACertificates'],
   [
     'rejects sigalgs',
@@ -158,7 +158,7 @@ test('trusts the CAs of an extra file, and keeps the system CAs if the file is i
     getTrustOptions(undefined, message => warnings.push(message))
     return setDefault.mock.lastCall?.[0]
   }
-  const certificates = [company.pair.cert, cluster.pair.cert].map(pem => pem.replaceAll('\r', ''))
+  const certificates = [companyCa.pair.cert, clusterCa.pair.cert].map(pem => pem.replaceAll('\r', ''))
   expect(load(`# Company CAs\n${certificates.join('')}`)).toEqual(['system', ...certificates])
   expect(warnings).toEqual([])
   expect(load('not PEM')).toEqual(['system'])

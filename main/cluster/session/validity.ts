@@ -51,15 +51,15 @@ function fetchPeerCertificate(
       rejectUnauthorized: false,
       ...(isIP(servername) === 0 ? { servername } : {}),
     })
-    const end = (certificate: tls.PeerCertificate | null): void => {
+    const finish = (certificate: tls.PeerCertificate | null): void => {
       signal.removeEventListener('abort', abort)
       socket.destroy()
       resolve(certificate)
     }
-    const abort = (): void => end(null)
+    const abort = (): void => finish(null)
     signal.addEventListener('abort', abort, { once: true })
     socket.setTimeout(timeoutMs, abort)
     socket.on('error', abort)
-    socket.on('secureConnect', () => end(socket.getPeerCertificate()))
+    socket.on('secureConnect', () => finish(socket.getPeerCertificate()))
   })
 }

@@ -9,7 +9,7 @@ import {
 } from './writeGuard.ts'
 
 const pods = '/api/v1/namespaces/a/pods'
-const account = '/api/v1/namespaces/a/serviceaccounts/default'
+const serviceAccount = '/api/v1/namespaces/a/serviceaccounts/default'
 const dryRunQuery = { dryRun: 'All' }
 const createRequest = (request: object): ApiRequest => ({ purpose: 'p', ...request }) as ApiRequest
 
@@ -61,10 +61,10 @@ it.each([
 describe('blocks unsafe requests even with dryRun=All', () => {
   const blocked: Readonly<Record<string, readonly object[]>> = {
     'token requests': [
-      { method: 'POST', path: `${account}/token` },
-      { method: 'PUT', path: `${account}/token` },
-      { method: 'POST', path: `${account}/%74oken` },
-      { method: 'POST', path: `${account}/token/` },
+      { method: 'POST', path: `${serviceAccount}/token` },
+      { method: 'PUT', path: `${serviceAccount}/token` },
+      { method: 'POST', path: `${serviceAccount}/%74oken` },
+      { method: 'POST', path: `${serviceAccount}/token/` },
     ],
     'connect endpoints in any encoding': [
       { method: 'POST', path: `${pods}/x/exec` },
@@ -157,17 +157,24 @@ it.each([
 
 it('explains why a token request is blocked', () => {
   expect(() =>
-    assertRequestAllowed(createRequest({ method: 'POST', path: `${account}/token`, query: dryRunQuery })),
+    assertRequestAllowed(
+      createRequest({ method: 'POST', path: `${serviceAccount}/token`, query: dryRunQuery }),
+    ),
   ).toThrow(/issues a real token even in a dry run/)
 })
 
 describe('approved writes', () => {
-  const merge = 'application/strategic-merge-patch+json'
-  const uid = JSON.stringify({ preconditions: { uid: 'u' } })
-  const allowed = [
+  const mergePatchType = 'application/strategic-merge-patch+json'
+  const deleteOptions = JSON.stringify({ preconditions: { uid: 'u' } })
+  const approvableRequests = [
     { method: 'POST', path: pods, query: { fieldManager: 'gatehouse' }, body: '{"kind":"Pod"}' },
-    { method: 'PATCH', path: `${pods}/x/ephemeralcontainers`, contentType: merge, body: '{"spec":{}}' },
-    { method: 'DELETE', path: `${pods}/x`, body: uid },
+    {
+      method: 'PATCH',
+      path: `${pods}/x/ephemeralcontainers`,
+      contentType: mergePatchType,
+      body: '{"spec":{}}',
+    },
+    { method: 'DELETE', path: `${pods}/x`, body: deleteOptions },
     { method: 'DELETE', path: '/api/v1/namespaces/a/secrets', query: { labelSelector: 'a=b' } },
     { method: 'POST', path: '/apis/apps/v1/namespaces/a/deployments', body: '{}' },
     { method: 'PUT', path: '/apis/example.com/v1/things/x', query: { fieldManager: 'm' }, body: '{}' },
@@ -177,7 +184,7 @@ describe('approved writes', () => {
       query: { force: true },
       body: 'a: 1',
     },
-    { method: 'POST', path: `${account}/token`, body: '{}' },
+    { method: 'POST', path: `${serviceAccount}/token`, body: '{}' },
     { method: 'POST', path: `${pods}/x/eviction`, body: '{}' },
     {
       method: 'POST',
@@ -195,7 +202,7 @@ describe('approved writes', () => {
     { method: 'OPTIONS', path: `${pods}/x/proxy` },
   ] as const
 
-  it.each(allowed)('allows an approved write unless the context is read-only: %o', request => {
+  it.each(approvableRequests)('allows an approved write unless the context is read-only: %o', request => {
     const approved = createRequest({ ...request, consent: consentTo(request, 'p') })
     expect(() => assertRequestAllowed(approved, true)).toThrow(/is read-only/)
     expect(() => assertRequestAllowed(approved, false)).not.toThrow()
@@ -214,18 +221,18 @@ describe('approved writes', () => {
     { headers: { 'impersonate-user': 'jane' } },
     { consent: { purpose: 'p' } },
     { consent: Object.freeze({ purpose: 'p' }) },
-  ])('blocks a request that differs from the approved one: %o', change => {
-    const consent = consentTo(allowed[0], 'p')
-    expect(() => assertRequestAllowed(createRequest({ ...allowed[0], consent, ...change }), false)).toThrow(
-      /only read requests/,
-    )
+  ])('blocks a request that differs from the approved one: %o', overrides => {
+    const consent = consentTo(approvableRequests[0], 'p')
+    expect(() =>
+      assertRequestAllowed(createRequest({ ...approvableRequests[0], consent, ...overrides }), false),
+    ).toThrow(/only read requests/)
   })
 
   it('allows resending the same request, but not reusing its consent', () => {
-    const consent = consentTo(allowed[0], 'p')
-    const first = createRequest({ ...allowed[0], consent })
+    const consent = consentTo(approvableRequests[0], 'p')
+    const first = createRequest({ ...approvableRequests[0], consent })
     for (let i = 0; i < 2; i++) expect(() => assertRequestAllowed(first, false)).not.toThrow()
-    expect(() => assertRequestAllowed(createRequest({ ...allowed[0], consent }), false)).toThrow(
+    expect(() => assertRequestAllowed(createRequest({ ...approvableRequests[0], consent }), false)).toThrow(
       /only read requests/,
     )
   })
@@ -238,7 +245,12 @@ describe('approved writes', () => {
     { method: 'POST', path: `${pods}/x`, body: '{}' },
     { method: 'PUT', path: pods, body: '{}' },
     { method: 'PATCH', path: `${pods}/x` },
-    { method: 'PATCH', path: `${pods}/y%2F..%2Fx/ephemeralcontainers`, contentType: merge, body: '{}' },
+    {
+      method: 'PATCH',
+      path: `${pods}/y%2F..%2Fx/ephemeralcontainers`,
+      contentType: mergePatchType,
+      body: '{}',
+    },
     { method: 'DELETE', path: `${pods}/../secrets` },
     { method: 'DELETE', path: `${pods}?dryRun=All` },
     { method: 'POST', path: '/api/v1/proxy/namespaces/a/services/x', body: '{}' },
@@ -258,9 +270,9 @@ describe('approved writes', () => {
 })
 
 describe('connections', () => {
-  const testRequest = (change: object): ChannelRequest => ({
+  const testRequest = (overrides: object): ChannelRequest => ({
     ...{ path: `${pods}/x/exec`, query: [['command', 'sh']], protocols: [], purpose: 'p' },
-    ...(change as Partial<ChannelRequest>),
+    ...(overrides as Partial<ChannelRequest>),
   })
 
   it.each([
@@ -274,9 +286,9 @@ describe('connections', () => {
       ],
     },
     { path: `${pods}/x/portforward`, query: [['ports', '80']] },
-  ])('allows exec, attach and port-forward unless the context is read-only: %o', change => {
-    expect(() => assertChannelAllowed(testRequest(change), false)).not.toThrow()
-    expect(() => assertChannelAllowed(testRequest(change), true)).toThrow(/is read-only/)
+  ])('allows exec, attach and port-forward unless the context is read-only: %o', overrides => {
+    expect(() => assertChannelAllowed(testRequest(overrides), false)).not.toThrow()
+    expect(() => assertChannelAllowed(testRequest(overrides), true)).toThrow(/is read-only/)
   })
 
   it.each([
@@ -305,7 +317,7 @@ describe('connections', () => {
       ],
     },
     { path: `${pods}/x/attach`, query: [['command', 'sh']] },
-  ])('blocks other paths and parameters: %o', change => {
-    expect(() => assertChannelAllowed(testRequest(change), false)).toThrow(/only to Pods/)
+  ])('blocks other paths and parameters: %o', overrides => {
+    expect(() => assertChannelAllowed(testRequest(overrides), false)).toThrow(/only to Pods/)
   })
 })

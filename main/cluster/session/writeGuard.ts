@@ -191,8 +191,8 @@ function isBodyless(method: Method): boolean {
 
 function getBlockReason(request: ApiRequest): string | null {
   const { method, path, headers = {} } = request
-  const disallowed = Object.keys(headers).find(name => !allowedHeaders.test(name))
-  if (disallowed !== undefined) return `The header ${disallowed} is not allowed.`
+  const badHeader = Object.keys(headers).find(name => !allowedHeaders.test(name))
+  if (badHeader !== undefined) return `The header ${badHeader} is not allowed.`
   if (method === 'GET') {
     if (request.body !== undefined) return 'A read request cannot have a body.'
     if (isPrometheusRead(request)) return null
@@ -219,7 +219,7 @@ function validateDryRun(request: ApiRequest, apiPath: ApiPath): string | null {
       return apiPath.name === '' ? `${method} requires an object name.` : null
     case 'DELETE':
       // Another content type could decode the same bytes differently.
-      return isDryRunDeletion(request.body) && (request.contentType ?? json) === json
+      return isDryRunDeletion(request.body) && (request.contentType ?? jsonType) === jsonType
         ? null
         : 'A DELETE dry run must also set dryRun in the request body. The API server ignores query parameters when a DELETE has a body.'
     default:
@@ -227,7 +227,7 @@ function validateDryRun(request: ApiRequest, apiPath: ApiPath): string | null {
   }
 }
 
-const json = 'application/json'
+const jsonType = 'application/json'
 
 /** Explains why a dry run is not sent to the subresource. */
 export function explainNoDryRun({ group, resource, subresource }: Omit<ApiPath, 'name'>): string {

@@ -21,23 +21,23 @@ async function list(namespace: string) {
   }
   const target = { resource: pods, namespace, labelSelector: '', fieldSelector: '' }
   const watches = createWatches({ clock: systemClock, random: () => 0, log: ignore })
-  const share = watches.share(api, target, { format: 'table', create: () => store })
+  const watch = watches.share(api, target, { format: 'table', create: () => store })
   onTestFinished(async () => {
-    share.release()
+    watch.release()
     api.close()
     await server.stop()
   })
-  return { share, names }
+  return { watch, names }
 }
 
 test('lists rows without an object in one namespace', async () => {
-  const { share, names } = await list('shop')
-  await expect.poll(() => share.isSynced).toBe(true)
+  const { watch, names } = await list('shop')
+  await expect.poll(() => watch.isSynced).toBe(true)
   expect([...names]).toEqual(['shop/web'])
 })
 
 test('reports an error instead of an empty list if the namespace of the rows is unknown', async () => {
-  const { share } = await list('')
-  await expect.poll(() => JSON.stringify(share.phase.get())).toContain('items without metadata')
-  expect(share.isSynced).toBe(false)
+  const { watch } = await list('')
+  await expect.poll(() => JSON.stringify(watch.phase.get())).toContain('items without metadata')
+  expect(watch.isSynced).toBe(false)
 })

@@ -25,12 +25,12 @@ let folder: string
 let server: TestServer
 let session: OpenedSession
 let watch: ObjectWatch
-let logged: string[]
+let logLines: string[]
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'portal-'))
   server = await new TestServer().listen()
-  logged = []
+  logLines = []
 })
 
 afterEach(async () => {
@@ -42,7 +42,7 @@ afterEach(async () => {
 
 function open(): void {
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
-  const log = createLog({ write: line => void logged.push(line) })
+  const log = createLog({ write: line => void logLines.push(line) })
   session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings, log })
   const watches = createWatches({
     clock: systemClock,
@@ -75,8 +75,8 @@ test.each([
     expect(state.reason).toMatchObject({ kind: 'serverFault' })
     const phase = watch.phase.get()
     expect(phase).toMatchObject({ phase: 'failed', error: { kind: 'serverFault' } })
-    expect(logged.length).toBeLessThan(6)
-    expect(logged.join()).not.toContain('Log in')
+    expect(logLines.length).toBeLessThan(6)
+    expect(logLines.join()).not.toContain('Log in')
     if (page.startsWith('<')) expect(state.reason?.message).toMatch(/^Received a web page instead of/)
   },
   10_000,
@@ -100,10 +100,10 @@ test('detects a portal that appears later and backs off', async () => {
   await waitForState(session, ({ phase }) => phase === 'ready')
   isPortal = true
   session.wake()
-  const before = server.requests.length
+  const initialRequestCount = server.requests.length
   await waitThreeSeconds()
   expect(session.state.get()).toMatchObject({ reason: { reason: 'WebPage' } })
-  expect(server.requests.length - before).toBeLessThan(20)
+  expect(server.requests.length - initialRequestCount).toBeLessThan(20)
 })
 
 test('rechecks the connection when a request returns a page', async () => {
@@ -124,7 +124,8 @@ test('recovers once the portal is gone', async () => {
   server.handler = ({ url }, response) => {
     if (isPortal) return Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
     if (!url.startsWith('/api/v1/pods')) return false
-    if (url.includes('watch=')) return json(response, 400, { kind: 'Status', message: 'watch is not supported' })
+    if (url.includes('watch='))
+      return json(response, 400, { kind: 'Status', message: 'watch is not supported' })
     return json(response, 200, { kind: 'PodList', metadata: { resourceVersion: '1' }, items: [] })
   }
   open()

@@ -32,19 +32,20 @@ it('ObjectStore records puts, removals and objects missing from a relist', () =>
       cells: [],
       object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } },
     })
-  const since = (version: number): readonly string[] => [...(store.changes.since(version) ?? ['all'])].sort()
+  const changedKeysSince = (version: number): readonly string[] =>
+    [...(store.changes.since(version) ?? ['all'])].sort()
   put('a')
   put('b')
   let { version } = store.changes
   store.remove('n', 'a')
   store.remove('n', 'missing')
-  expect(since(version)).toEqual(['n/a'])
+  expect(changedKeysSince(version)).toEqual(['n/a'])
   version = store.changes.version
   store.begin()
   put('c')
   store.commit()
-  expect(since(version)).toEqual(['n/b', 'n/c'])
+  expect(changedKeysSince(version)).toEqual(['n/b', 'n/c'])
   version = store.changes.version
   store.clear()
-  expect(since(version)).toEqual(['all'])
+  expect(changedKeysSince(version)).toEqual(['all'])
 })

@@ -4,7 +4,7 @@ import type { ApiRequest } from '#main/cluster/session/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { WatchFallback } from '#shared/ipc/index.ts'
 import { deliversEvents, detectMissedEvents } from './checks.ts'
-import { Connection, connectionError, headerTimeout } from './connection.ts'
+import { Connection, connectionError, headerTimeoutReason } from './connection.ts'
 import type { Outcome, Step } from './decisions.ts'
 import { Decoder, totalOf, type WatchEvent } from './decode.ts'
 import type { ProbeSource } from './delivery.ts'
@@ -52,13 +52,13 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   readonly #environment: WatchEnvironment
   /** Aborts the current step's requests. */
   #stepController = new AbortController()
-  readonly #closed = new AbortController()
+  readonly #lifetime = new AbortController()
   #interruption: Outcome | null = null
   /** Monotonic time from `clock.elapsed()`, as are `#openedAt` and `lastByteAt`. */
   #startedAt = 0
   #connection: Connection | null = null
   #openedAt: number | null = null
-  #received = 0
+  #itemCount = 0
   /** The version to watch from; empty while there is no complete list. */
   version = ''
   lastByteAt = 0
@@ -142,7 +142,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     const { version, lastByteAt } = this
     if (connection === null || version === '') return 'alive'
     try {
-      const check = await this.#open(timeoutMs, this.#closed.signal, signal =>
+      const check = await this.#open(timeoutMs, this.#lifetime.signal, signal =>
         checkRequest(this.#requestOptions(signal), version),
       )
       // The headers show that the server is alive. Read the body in the background.
@@ -170,13 +170,13 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
 
   close(): void {
     this.#environment.heartbeat.remove(this)
-    this.#closed.abort()
+    this.#lifetime.abort()
     this.#stepController.abort()
     this.#connection?.interrupt({ type: 'ended' })
   }
 
   get #isClosed(): boolean {
-    return this.#closed.signal.aborted
+    return this.#lifetime.signal.aborted
   }
 
   #now(): number {
@@ -200,7 +200,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       // Do not use the parser's message, which quotes untrusted response content.
       if (error instanceof SyntaxError) return this.#malformedOutcome('invalid JSON')
       if (!isAppError(error)) throw error
-      if (error.body.reason === headerTimeout) {
+      if (error.body.reason === headerTimeoutReason) {
         if (step === 'stream') return { type: 'incompleteStream' }
         this.#headerTimeoutMs = Math.min(this.#headerTimeoutMs * 2, requestTimeoutMs)
         this.#environment.delivery.verify()
@@ -211,12 +211,12 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
 
   async #stream(): Promise<Outcome> {
     this.version = ''
-    this.#received = 0
+    this.#itemCount = 0
     this.#isStreamed = true
     this.#probeObject = null
     this.#phases.startList()
     const countController = new AbortController()
-    if (this.#factory.format === 'table') void this.#count(countController.signal)
+    if (this.#factory.format === 'table') void this.#fetchTotal(countController.signal)
     try {
       const connection = await this.#open(this.#streamTimeoutMs(), this.#stepController.signal, signal =>
         streamRequest(this.#requestOptions(signal), this.#randomTimeoutSeconds()),
@@ -280,7 +280,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
         if (this.#isClosed) return { type: 'ended' }
       }
       received += page.items.length
-      if (!isQuiet) this.#phases.progress(received, totalOf(page, received))
+      if (!isQuiet) this.#phases.reportProgress(received, totalOf(page, received))
       this.#probeObject = page.items[0] ?? this.#probeObject
       version = page.version
       token = page.continue
@@ -308,14 +308,14 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
         else if (lines.hasPartialLine) guard.expect('restOfLine')
         const chunk = await connection.next()
         if (chunk.type === 'interrupted') {
-          if (chunk.outcome.type !== 'stalled') this.#phases.markCurrent()
+          if (chunk.outcome.type !== 'stalled') this.#phases.markUpToDate()
           return chunk.outcome
         }
-        this.#phases.markCurrent()
+        this.#phases.markUpToDate()
         if (chunk.type === 'end') return this.#getEndOutcome(lines.rest())
         this.lastByteAt = this.#now()
-        guard.received(chunk.bytes.length)
-        const outcome = await this.#read(decoder, lines.push(chunk.bytes))
+        guard.recordBytes(chunk.bytes.length)
+        const outcome = await this.#applyLines(decoder, lines.push(chunk.bytes))
         if (outcome !== null) return outcome
         if (this.version === '') continue
         if (isStreaming && !lines.hasPartialLine) {
@@ -326,7 +326,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       }
     } catch (error) {
       if (error instanceof LineTooLong) throw error
-      this.#phases.markCurrent()
+      this.#phases.markUpToDate()
       this.#needsVersionCheck = true
       return { type: 'disconnected', error: connectionError(error, this.#api.session, this.#purpose()) }
     } finally {
@@ -337,7 +337,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   /** Applies watch events. Returns an outcome if the stream must end. */
-  async #read(decoder: Decoder, lines: Iterable<Buffer>): Promise<Outcome | null> {
+  async #applyLines(decoder: Decoder, lines: Iterable<Buffer>): Promise<Outcome | null> {
     const { slicer } = this.#environment
     for (const line of lines) {
       for (const event of decoder.events(line)) {
@@ -348,7 +348,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       if (slicer.shouldYield()) await slicer.pause()
       if (this.#isClosed) return { type: 'ended' }
     }
-    if (this.version === '' && this.#received > 0) this.#phases.progress(this.#received, null)
+    if (this.version === '' && this.#itemCount > 0) this.#phases.reportProgress(this.#itemCount, null)
     return null
   }
 
@@ -379,7 +379,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
 
   /** The version of an initial event is not a valid resume point. */
   #advance(version: string): null {
-    if (this.version === '') this.#received++
+    if (this.version === '') this.#itemCount++
     else if (version !== '') this.version = version
     return null
   }
@@ -421,13 +421,13 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   /** Fetches the total for the progress indicator, on a best-effort basis. */
-  async #count(signal: AbortSignal): Promise<void> {
+  async #fetchTotal(signal: AbortSignal): Promise<void> {
     try {
       const response = await this.#api.session.request(countRequest(this.#requestOptions(signal)))
       const page = this.#createDecoder().page(await response.json())
       // `remainingItemCount` is omitted with selectors, and when there is only one page.
       if (page?.remaining == null || signal.aborted || this.version !== '') return
-      this.#phases.progress(this.#received, page.remaining + 1)
+      this.#phases.reportProgress(this.#itemCount, page.remaining + 1)
     } catch (error) {
       if (!signal.aborted) this.#environment.log('info', `cannot count ${this.#describeTarget()}`, error)
     }

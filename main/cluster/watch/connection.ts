@@ -4,7 +4,7 @@ import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts
 import type { Outcome } from './decisions.ts'
 
 /** `reason` of the error for response headers that did not arrive in time. */
-export const headerTimeout = 'WatchHeaderTimeout'
+export const headerTimeoutReason = 'WatchHeaderTimeout'
 
 export type Chunk =
   | { readonly type: 'bytes'; readonly bytes: Uint8Array }
@@ -91,7 +91,7 @@ export class Connection {
 function headerTimeoutError(request: ApiRequest, timeoutMs: number, session: ClusterSession): AppErrorBody {
   return {
     kind: 'unreachable',
-    reason: headerTimeout,
+    reason: headerTimeoutReason,
     message: `The API server did not respond within ${Math.round(timeoutMs / 1000)} seconds.`,
     context: session.context,
     resource: request.purpose,

@@ -9,7 +9,7 @@ import {
   type Step,
 } from './decisions.ts'
 
-const fresh: ReflectorState = {
+const initialState: ReflectorState = {
   canList: true,
   canWatch: true,
   canStream: true,
@@ -17,7 +17,7 @@ const fresh: ReflectorState = {
   failures: 0,
   relists: 0,
 }
-const live: ReflectorState = { ...fresh, hasVersion: true }
+const watchingState: ReflectorState = { ...initialState, hasVersion: true }
 const error = (kind: AppErrorKind, status?: number, overrides: Partial<AppErrorBody> = {}): AppErrorBody => ({
   kind,
   message: kind,
@@ -28,199 +28,229 @@ const failed = (kind: AppErrorKind, status?: number, overrides?: Partial<AppErro
   type: 'failed',
   error: error(kind, status, overrides),
 })
-const summary = ({ step, status, wait }: Decision) => `${step}, ${status.type}, ${wait.type}`
+const summarize = ({ step, status, wait }: Decision) => `${step}, ${status.type}, ${wait.type}`
 
 test.each([
-  [fresh, 'stream'],
-  [{ ...fresh, canStream: false }, 'pages'],
-  [{ ...fresh, canWatch: false }, 'poll'],
-  [{ ...fresh, canList: false }, null],
+  [initialState, 'stream'],
+  [{ ...initialState, canStream: false }, 'pages'],
+  [{ ...initialState, canWatch: false }, 'poll'],
+  [{ ...initialState, canList: false }, null],
 ] as const)('chooses the first step from the supported verbs (%#)', (state, step) => {
   expect(getFirstStep(state)).toBe(step)
 })
 
 const cases: readonly [string, ReflectorState, Step, Outcome, string][] = [
-  ['watches after a paginated list', fresh, 'pages', { type: 'listed' }, 'watch, keep, none'],
+  ['watches after a paginated list', initialState, 'pages', { type: 'listed' }, 'watch, keep, none'],
   [
     'keeps polling after a poll',
-    { ...fresh, canWatch: false },
+    { ...initialState, canWatch: false },
     'poll',
     { type: 'listed' },
     'poll, keep, poll',
   ],
-  ['resumes from the version after a normal close', live, 'watch', { type: 'ended' }, 'watch, keep, backoff'],
+  [
+    'resumes from the version after a normal close',
+    watchingState,
+    'watch',
+    { type: 'ended' },
+    'watch, keep, backoff',
+  ],
   [
     'delays the stale status after a disconnect',
-    live,
+    watchingState,
     'watch',
     { type: 'disconnected', error: error('unreachable') },
     'watch, staleSoon, backoff',
   ],
   [
     'restarts an interrupted initial list',
-    fresh,
+    initialState,
     'stream',
     { type: 'disconnected', error: error('unreachable') },
     'stream, staleSoon, backoff',
   ],
   [
     'reports a stall immediately',
-    live,
+    watchingState,
     'watch',
     { type: 'stalled', error: error('unreachable') },
     'watch, stale, none',
   ],
   [
     'relists after ECONNREFUSED',
-    live,
+    watchingState,
     'watch',
     failed('unreachable', undefined, { reason: 'ECONNREFUSED' }),
     'stream, stale, backoff',
   ],
   [
     'resumes from the version after EHOSTUNREACH',
-    live,
+    watchingState,
     'watch',
     failed('unreachable', undefined, { reason: 'EHOSTUNREACH' }),
     'watch, stale, backoff',
   ],
-  ['renews a watch immediately', live, 'watch', { type: 'renewed' }, 'watch, keep, none'],
-  ['resumes with jitter after a wake-up', live, 'watch', { type: 'woken' }, 'watch, keep, backoff'],
+  ['renews a watch immediately', watchingState, 'watch', { type: 'renewed' }, 'watch, keep, none'],
+  ['resumes with jitter after a wake-up', watchingState, 'watch', { type: 'woken' }, 'watch, keep, backoff'],
   [
     'paginates if the initial events never end',
-    fresh,
+    initialState,
     'stream',
     { type: 'incompleteStream' },
     'pages, keep, none',
   ],
   [
     'relists after a malformed event',
-    live,
+    watchingState,
     'watch',
     { type: 'malformed', error: error('serverFault') },
     'stream, relisting, backoff',
   ],
   [
     'reports repeated malformed events',
-    { ...live, relists: 1 },
+    { ...watchingState, relists: 1 },
     'watch',
     { type: 'malformed', error: error('serverFault') },
     'stream, stale, backoff',
   ],
-  ['relists on 410', live, 'watch', failed('gone', 410), 'stream, relisting, backoff'],
-  ['restarts pagination on 410', fresh, 'pages', failed('gone', 410), 'pages, relisting, backoff'],
-  ['reports a removed kind on 404', live, 'watch', failed('gone', 404), 'stream, kindGone, hold'],
-  ['waits for a login on 401', live, 'watch', failed('loginNeeded', 401), 'watch, loginNeeded, hold'],
+  ['relists on 410', watchingState, 'watch', failed('gone', 410), 'stream, relisting, backoff'],
+  ['restarts pagination on 410', initialState, 'pages', failed('gone', 410), 'pages, relisting, backoff'],
+  ['reports a removed kind on 404', watchingState, 'watch', failed('gone', 404), 'stream, kindGone, hold'],
+  [
+    'waits for a login on 401',
+    watchingState,
+    'watch',
+    failed('loginNeeded', 401),
+    'watch, loginNeeded, hold',
+  ],
   [
     'paginates if the streaming list is forbidden',
-    fresh,
+    initialState,
     'stream',
     failed('denied', 403),
     'pages, keep, none',
   ],
-  ['polls if watch is forbidden', live, 'watch', failed('denied', 403), 'poll, keep, none'],
-  ['reports a forbidden list', fresh, 'pages', failed('denied', 403), 'pages, denied, hold'],
+  ['polls if watch is forbidden', watchingState, 'watch', failed('denied', 403), 'poll, keep, none'],
+  ['reports a forbidden list', initialState, 'pages', failed('denied', 403), 'pages, denied, hold'],
   [
     'reports a forbidden poll',
-    { ...live, canWatch: false },
+    { ...watchingState, canWatch: false },
     'poll',
     failed('denied', 403),
     'poll, denied, hold',
   ],
   [
     'paginates if the streaming list is rejected',
-    fresh,
+    initialState,
     'stream',
     failed('invalid', 422),
     'pages, keep, none',
   ],
-  ['fails if the list is rejected', fresh, 'pages', failed('invalid', 400), 'stream, failed, hold'],
+  ['fails if the list is rejected', initialState, 'pages', failed('invalid', 400), 'stream, failed, hold'],
   [
     'relists if the resource version is too large',
-    live,
+    watchingState,
     'watch',
     failed('serverFault', 504, { message: 'Timeout: Too large resource version: 90, current: 50' }),
     'stream, relisting, backoff',
   ],
   [
     'backs off on other 504 errors',
-    live,
+    watchingState,
     'watch',
     failed('serverFault', 504, { message: 'Timeout' }),
     'watch, stale, backoff',
   ],
-  ['polls if watch returns 405', live, 'watch', failed('serverFault', 405), 'poll, keep, none'],
+  ['polls if watch returns 405', watchingState, 'watch', failed('serverFault', 405), 'poll, keep, none'],
   [
     'relists if the resource version is rejected',
-    live,
+    watchingState,
     'watch',
     failed('invalid', 400),
     'stream, relisting, backoff',
   ],
   [
     'honors Retry-After on 429',
-    live,
+    watchingState,
     'watch',
     failed('throttled', 429, { retryAfterSeconds: 7 }),
     'watch, stale, pause',
   ],
-  ['backs off on 429 without Retry-After', live, 'watch', failed('throttled', 429), 'watch, stale, backoff'],
-  ['backs off if the server is unreachable', live, 'watch', failed('unreachable'), 'watch, stale, backoff'],
-  ['backs off on 500', live, 'watch', failed('serverFault', 500), 'watch, stale, backoff'],
+  [
+    'backs off on 429 without Retry-After',
+    watchingState,
+    'watch',
+    failed('throttled', 429),
+    'watch, stale, backoff',
+  ],
+  [
+    'backs off if the server is unreachable',
+    watchingState,
+    'watch',
+    failed('unreachable'),
+    'watch, stale, backoff',
+  ],
+  ['backs off on 500', watchingState, 'watch', failed('serverFault', 500), 'watch, stale, backoff'],
   [
     'paginates after a second streaming list failure',
-    { ...fresh, failures: 1 },
+    { ...initialState, failures: 1 },
     'stream',
     failed('serverFault', 500),
     'pages, stale, backoff',
   ],
-  ['fails and waits after an internal error', live, 'watch', failed('internal'), 'watch, failed, hold'],
+  [
+    'fails and waits after an internal error',
+    watchingState,
+    'watch',
+    failed('internal'),
+    'watch, failed, hold',
+  ],
 ]
 
 test.each(cases)('%s', (_label, state, step, outcome, expected) => {
-  expect(summary(decideNextStep(state, step, outcome, state.failures > 0 ? 0 : 5000))).toBe(expected)
+  expect(summarize(decideNextStep(state, step, outcome, state.failures > 0 ? 0 : 5000))).toBe(expected)
 })
 
 describe('backoff', () => {
-  const repeat = (outcome: Outcome, openMs: number, times: number) => {
-    let decision = decideNextStep(live, 'watch', outcome, openMs)
+  const decideRepeatedly = (outcome: Outcome, openMs: number, times: number) => {
+    let decision = decideNextStep(watchingState, 'watch', outcome, openMs)
     for (let count = 1; count < times; count++)
       decision = decideNextStep({ ...decision.state, hasVersion: true }, 'watch', outcome, openMs)
     return decision
   }
 
   test('grows when connections drop immediately', () => {
-    expect(repeat({ type: 'disconnected', error: error('unreachable') }, 10, 5).wait).toEqual({
+    expect(decideRepeatedly({ type: 'disconnected', error: error('unreachable') }, 10, 5).wait).toEqual({
       type: 'backoff',
       failures: 4,
     })
   })
 
   test('grows when watches end immediately', () => {
-    expect(repeat({ type: 'ended' }, 10, 5).wait).toEqual({ type: 'backoff', failures: 4 })
+    expect(decideRepeatedly({ type: 'ended' }, 10, 5).wait).toEqual({ type: 'backoff', failures: 4 })
   })
 
   test('grows when versions expire repeatedly', () => {
-    expect(repeat(failed('gone', 410), 5000, 5).wait).toEqual({ type: 'backoff', failures: 4 })
+    expect(decideRepeatedly(failed('gone', 410), 5000, 5).wait).toEqual({ type: 'backoff', failures: 4 })
   })
 
   test('resets after 30 seconds of stable watching', () => {
-    expect(repeat(failed('gone', 410), 31_000, 5).wait).toEqual({ type: 'backoff', failures: 0 })
-    expect(repeat({ type: 'ended' }, 300_000, 5).wait).toEqual({ type: 'backoff', failures: 0 })
+    expect(decideRepeatedly(failed('gone', 410), 31_000, 5).wait).toEqual({ type: 'backoff', failures: 0 })
+    expect(decideRepeatedly({ type: 'ended' }, 300_000, 5).wait).toEqual({ type: 'backoff', failures: 0 })
   })
 
   test('waits at least one second for Retry-After: 0', () => {
-    expect(decideNextStep(live, 'watch', failed('throttled', 429, { retryAfterSeconds: 0 }), 0).wait).toEqual(
-      {
-        type: 'pause',
-        milliseconds: 1000,
-      },
-    )
+    expect(
+      decideNextStep(watchingState, 'watch', failed('throttled', 429, { retryAfterSeconds: 0 }), 0).wait,
+    ).toEqual({
+      type: 'pause',
+      milliseconds: 1000,
+    })
   })
 })
 
 test('caps the backoff at 5 seconds for server errors', () => {
-  const manyFailures = { ...live, failures: 30 }
+  const manyFailures = { ...watchingState, failures: 30 }
   expect(decideNextStep(manyFailures, 'watch', failed('serverFault', 503), 0).wait).toMatchObject({
     maxDelayMs: 5000,
   })

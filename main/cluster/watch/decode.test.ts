@@ -22,7 +22,9 @@ const table = (metadata: unknown, cells: unknown = ['web']) => ({
   columnDefinitions: null,
   rows: [{ cells, object: { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata } }],
 })
-const managed = [{ manager: 'kubectl', fieldsV1: { 'f:metadata': { 'f:labels': { '.': {}, 'f:app': {} } } } }]
+const fieldEntries = [
+  { manager: 'kubectl', fieldsV1: { 'f:metadata': { 'f:labels': { '.': {}, 'f:app': {} } } } },
+]
 
 describe('rows', () => {
   const expected = {
@@ -43,14 +45,17 @@ describe('rows', () => {
 
   // Most fields follow managedFields here, so a naive fast path would lose them.
   const { name, ...others } = metadata
-  const split = { name, managedFields: managed, ...others }
+  const reorderedMetadata = { name, managedFields: fieldEntries, ...others }
 
   test.each([
-    ['in the order of the Go types', { ...metadata, managedFields: managed }],
-    ['before all others', { labels: {}, managedFields: managed, ...metadata }],
-    ['in the middle', { generation: 1, managedFields: managed, ...metadata, labels: {} }],
-    ['before another array', { labels: {}, ...split, ownerReferences: [{ uid: 'o' }] }],
-    ['also inside a string', { ...metadata, labels: { a: ',"managedFields":[' }, managedFields: managed }],
+    ['in the order of the Go types', { ...metadata, managedFields: fieldEntries }],
+    ['before all others', { labels: {}, managedFields: fieldEntries, ...metadata }],
+    ['in the middle', { generation: 1, managedFields: fieldEntries, ...metadata, labels: {} }],
+    ['before another array', { labels: {}, ...reorderedMetadata, ownerReferences: [{ uid: 'o' }] }],
+    [
+      'also inside a string',
+      { ...metadata, labels: { a: ',"managedFields":[' }, managedFields: fieldEntries },
+    ],
     ['absent', metadata],
     ['empty', { ...metadata, managedFields: [] }],
   ])('are the same with managedFields %s', (_label, shape) => {
@@ -88,16 +93,18 @@ describe('rows', () => {
 })
 
 test('gives metadata objects the requested kind and leaves full objects unchanged', () => {
-  const metadata = { name: 'web', managedFields: managed }
-  const partial = { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata }
-  expect(decode({ type: 'ADDED', object: partial }, 'metadata')).toMatchObject([
+  const metadata = { name: 'web', managedFields: fieldEntries }
+  const partialObject = { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata }
+  expect(decode({ type: 'ADDED', object: partialObject }, 'metadata')).toMatchObject([
     { item: { object: { kind: 'Deployment', apiVersion: 'apps/v1', metadata: { name: 'web' } } } },
   ])
-  expect(decode({ type: 'ADDED', object: partial }, 'metadata')).not.toMatchObject([
-    { item: { object: { metadata: { managedFields: managed } } } },
+  expect(decode({ type: 'ADDED', object: partialObject }, 'metadata')).not.toMatchObject([
+    { item: { object: { metadata: { managedFields: fieldEntries } } } },
   ])
-  const full = { kind: 'Deployment', apiVersion: 'apps/v1', metadata, spec: {} }
-  expect(decode({ type: 'ADDED', object: full }, 'objects')).toMatchObject([{ item: { object: full } }])
+  const fullObject = { kind: 'Deployment', apiVersion: 'apps/v1', metadata, spec: {} }
+  expect(decode({ type: 'ADDED', object: fullObject }, 'objects')).toMatchObject([
+    { item: { object: fullObject } },
+  ])
 })
 
 test('reads the columns from the bookmark of an empty list', () => {

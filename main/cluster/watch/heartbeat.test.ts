@@ -40,7 +40,7 @@ class FakeStream implements MonitoredStream {
   lastByteAt: number
   isBackground = false
   isWatching = true
-  readonly checks: number[] = []
+  readonly checkTimes: number[] = []
   result: 'alive' | 'silent' = 'alive'
   lostAt: number | undefined
   stalledWith: AppErrorBody | null = null
@@ -50,7 +50,7 @@ class FakeStream implements MonitoredStream {
     this.lastByteAt = clock.elapsed()
   }
   async check(): Promise<'alive' | 'silent'> {
-    this.checks.push(this.#clock.elapsed())
+    this.checkTimes.push(this.#clock.elapsed())
     return this.result
   }
   onStall(error: AppErrorBody, lostAt?: number): void {
@@ -65,8 +65,8 @@ function setUp(count: number) {
   const heartbeat = new Heartbeat(session, clock, () => 0.5)
   const streams = Array.from({ length: count }, () => new FakeStream(clock))
   for (const stream of streams) heartbeat.add(stream)
-  const releases = streams.map(stream => () => heartbeat.remove(stream))
-  return { clock, session, streams, releases }
+  const removeCallbacks = streams.map(stream => () => heartbeat.remove(stream))
+  return { clock, session, streams, releases: removeCallbacks }
 }
 
 test.each([1, 7, 50, 200])(
@@ -83,7 +83,7 @@ test.each([1, 7, 50, 200])(
     }
     const polls = [poll(15_000, 2), poll(30_000, 2), poll(60_000, 1), poll(120_000, 2)]
     await clock.advance(1_800_000)
-    const times = [...polls.flat(), ...streams.flatMap(({ checks }) => checks)].sort((a, b) => a - b)
+    const times = [...polls.flat(), ...streams.flatMap(({ checkTimes }) => checkTimes)].sort((a, b) => a - b)
     const perMinute = times.map(start => times.filter(time => time >= start && time < start + 60_000).length)
     expect(Math.max(...perMinute)).toBeLessThanOrEqual(12)
     expect(Math.max(...times.slice(1).map((time, index) => time - times[index]!))).toBeLessThan(9000)
@@ -107,7 +107,7 @@ test('checks one silent watch among 50 busy ones within two minutes', async () =
     for (const stream of streams.slice(0, 50)) stream.lastByteAt = clock.elapsed()
     await clock.advance(1000)
   }
-  expect(streams.map(({ checks }) => checks.length)).toEqual([...Array(50).fill(0), 1])
+  expect(streams.map(({ checkTimes }) => checkTimes.length)).toEqual([...Array(50).fill(0), 1])
 })
 
 test('does not check active streams', async () => {
@@ -117,7 +117,7 @@ test('does not check active streams', async () => {
     streams[0]!.lastByteAt = clock.elapsed()
     await clock.advance(1)
   }
-  expect(streams[0]!.checks).toEqual([])
+  expect(streams[0]!.checkTimes).toEqual([])
 })
 
 test('a silent server makes every watch stale and reconnects the session', async () => {
@@ -125,7 +125,7 @@ test('a silent server makes every watch stale and reconnects the session', async
   for (const stream of streams) stream.result = 'silent'
   await clock.advance(9000)
   expect(streams.map(({ stalledWith }) => stalledWith?.kind)).toEqual(Array(3).fill('unreachable'))
-  expect(session.suspectCalls).toBe(1)
+  expect(session.unresponsiveReportCount).toBe(1)
 })
 
 test('marks the session and quiet watches stale as of the last server response', async () => {
@@ -148,9 +148,9 @@ test.each([-3_600_000, -5000, 3000])('keeps checking after the wall clock jumps 
   const { clock, session, streams } = setUp(2)
   await clock.advance(30_000)
   clock.dateOffset += jump
-  const checked = streams.map(({ checks }) => checks.length)
+  const checkCounts = streams.map(({ checkTimes }) => checkTimes.length)
   await clock.advance(18_000)
-  expect(streams.every(({ checks }, index) => checks.length > checked[index]!)).toBe(true)
+  expect(streams.every(({ checkTimes }, index) => checkTimes.length > checkCounts[index]!)).toBe(true)
   for (const stream of streams) stream.result = 'silent'
   await clock.advance(9000)
   expect(streams.map(({ stalledWith }) => stalledWith?.kind)).toEqual(['unreachable', 'unreachable'])
@@ -168,18 +168,18 @@ test('detects sleep from a late timer and wakes the session within a second', as
   const { clock, session, streams } = setUp(1)
   clock.time += 600_000
   await clock.advance(0)
-  expect(streams[0]!.checks).toEqual([])
+  expect(streams[0]!.checkTimes).toEqual([])
   await clock.advance(1000)
   expect(session.wakeups.get()).toBe(1)
   await clock.advance(9000)
-  expect(streams[0]!.checks).toHaveLength(1)
+  expect(streams[0]!.checkTimes).toHaveLength(1)
 })
 
 test('stops its timer when the last stream is removed', async () => {
-  const { clock, releases } = setUp(2)
-  releases[0]!()
+  const { clock, releases: removeCallbacks } = setUp(2)
+  removeCallbacks[0]!()
   expect(clock.timers).toHaveLength(1)
-  releases[1]!()
+  removeCallbacks[1]!()
   expect(clock.timers).toHaveLength(0)
   await clock.advance(60_000)
 })

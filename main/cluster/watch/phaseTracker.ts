@@ -12,8 +12,8 @@ export class PhaseTracker {
   readonly #clock: Clock
   readonly #phase = new Observable<SourcePhase>({ phase: 'waiting' })
   #staleTimer: Timer | null = null
-  #progressAt = Number.NEGATIVE_INFINITY
-  #received = 0
+  #lastProgressAt = Number.NEGATIVE_INFINITY
+  #receivedCount = 0
   #total: number | null = null
   /** When the rows were last known to be up to date. */
   #upToDateAt: number
@@ -41,7 +41,7 @@ export class PhaseTracker {
   }
 
   startList(): void {
-    this.#received = 0
+    this.#receivedCount = 0
     this.#total = null
     const current = this.#phase.get().phase
     // Keep showing any error until data arrives.
@@ -50,12 +50,12 @@ export class PhaseTracker {
   }
 
   /** @param total null if the server does not report it */
-  progress(received: number, total: number | null): void {
-    this.#received = received
+  reportProgress(received: number, total: number | null): void {
+    this.#receivedCount = received
     this.#total = total ?? this.#total
     const now = this.#clock.elapsed()
-    if (now - this.#progressAt < progressIntervalMs && received > 1) return
-    this.#progressAt = now
+    if (now - this.#lastProgressAt < progressIntervalMs && received > 1) return
+    this.#lastProgressAt = now
     const current = this.#phase.get()
     if (current.phase === 'relisting') this.#setRelisting(current.reason)
     else if (this.isSynced) this.#setRelisting(current.phase === 'stale' ? current.reason : undefined)
@@ -70,7 +70,7 @@ export class PhaseTracker {
       this.#set({ phase: 'live', ...(fallback && { fallback }), ...(partial && { partial }) })
   }
 
-  markCurrent(): void {
+  markUpToDate(): void {
     this.#upToDateAt = this.#clock.now()
   }
 
@@ -113,7 +113,7 @@ export class PhaseTracker {
   }
 
   /** Adds to the namespaces that can be read although the cluster-wide list is forbidden. */
-  addReadable(namespaces: readonly string[]): void {
+  addReadableNamespaces(namespaces: readonly string[]): void {
     const current = this.#phase.get()
     if (current.phase === 'denied' && namespaces.length > 0)
       this.#set({
@@ -142,7 +142,7 @@ export class PhaseTracker {
     this.#set({
       phase: 'relisting',
       since: this.#upToDateAt,
-      received: this.#received,
+      received: this.#receivedCount,
       total: this.#total,
       ...(reason === undefined ? {} : { reason }),
     })

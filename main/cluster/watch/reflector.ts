@@ -23,7 +23,7 @@ const logRepeatAfterMs = 30_000
 const pollIntervalMs = 5000
 const maxPollIntervalMs = 30_000
 /** Number of quick retries for a forbidden or missing collection before rate limiting applies. */
-const quickRechecks = 2
+const maxQuickRechecks = 2
 const maxRecheckMs = 300_000
 const reconnectBackoff = { initial: 300, factor: 2, maximum: 30_000, jitter: 0.5 } as const
 
@@ -49,10 +49,10 @@ export class Reflector {
   #step: Step | null = null
   #stepDurationMs = 0
   /** Rechecks since the collection was last readable. */
-  #rechecks = 0
+  #recheckCount = 0
   #verbs: string
   /** Prevents logging the same error on every attempt. */
-  #lastLogged = ''
+  #lastLoggedMessage = ''
 
   constructor(
     api: ApiClient,
@@ -145,7 +145,7 @@ export class Reflector {
     this.#step = step
     const result = await this.#reader.perform(step)
     this.#stepDurationMs = clock.elapsed() - startedAt
-    if (this.#reader.version !== '') this.#rechecks = 0
+    if (this.#reader.version !== '') this.#recheckCount = 0
     if (result.outcome.type === 'incompleteStream') delivery.recordStreamTimeout()
     if (result.outcome.type === 'ended' && !this.#isClosed)
       getRequestBudget(this.#api.session, clock).spend(1)
@@ -173,8 +173,8 @@ export class Reflector {
 
   async #waitForRecheck(delayMs: number): Promise<void> {
     const { isBackground } = this.#reader
-    if (this.#rechecks++ < quickRechecks) return this.#retrySignal.wait(delayMs)
-    const backoffMs = isBackground ? maxRecheckMs : delayMs * 2 ** (this.#rechecks - quickRechecks)
+    if (this.#recheckCount++ < maxQuickRechecks) return this.#retrySignal.wait(delayMs)
+    const backoffMs = isBackground ? maxRecheckMs : delayMs * 2 ** (this.#recheckCount - maxQuickRechecks)
     const budget = getRequestBudget(this.#api.session, this.#environment.clock)
     // Reserve three requests: a streaming list, a plain list, and usually an access review.
     const timer = budget.after(
@@ -259,12 +259,12 @@ export class Reflector {
    * time would create a feedback loop.
    */
   #onSessionChange(phase: SessionPhase): void {
-    const isNew = phase !== this.#sessionPhase
+    const hasChanged = phase !== this.#sessionPhase
     if (phase === 'unreachable' || phase === 'connecting') this.#reader.requireVersionCheck()
     if (phase !== 'ready') this.#environment.delivery.stop()
     this.#sessionPhase = phase
     this.#sessionSignal.notify()
-    if (isNew && (phase === 'ready' || phase === 'loginNeeded' || phase === 'closed'))
+    if (hasChanged && (phase === 'ready' || phase === 'loginNeeded' || phase === 'closed'))
       this.#retrySignal.notify()
   }
 
@@ -284,7 +284,9 @@ export class Reflector {
     if (this.#target.namespace !== '' || namespaces.length === 0 || this.phase.get().phase !== 'denied')
       return
     try {
-      this.#phases.addReadable(await this.#api.allowedNamespaces('list', this.#target.resource, namespaces))
+      this.#phases.addReadableNamespaces(
+        await this.#api.allowedNamespaces('list', this.#target.resource, namespaces),
+      )
     } catch (error) {
       this.#environment.log('warn', `cannot check namespace permissions for ${this.#describeTarget()}`, error)
     }
@@ -292,8 +294,8 @@ export class Reflector {
 
   #logOutcome(step: Step, outcome: Outcome, openMs: number): void {
     const message = 'error' in outcome ? `${outcome.type}: ${outcome.error.message}` : ''
-    const isRepeated = message === this.#lastLogged && openMs < logRepeatAfterMs
-    this.#lastLogged = message
+    const isRepeated = message === this.#lastLoggedMessage && openMs < logRepeatAfterMs
+    this.#lastLoggedMessage = message
     if (message !== '' && !isRepeated)
       this.#environment.log('info', `${step} ${this.#describeTarget()}: ${message}`)
   }

@@ -34,7 +34,7 @@ export class StallGuard {
       })
   }
 
-  received(bytes: number): void {
+  recordBytes(bytes: number): void {
     this.cancel()
     this.#waitedMs += this.#clock.elapsed() - this.#waitingSince
     this.#bytes += bytes

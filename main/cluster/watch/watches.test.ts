@@ -11,37 +11,37 @@ let session: TestSession
 let api: TestApi
 let watches: Watches
 let phases: SourcePhase[]
-let opened: ObjectWatch[]
-let logged: string[]
+let openWatches: ObjectWatch[]
+let logLines: string[]
 
 beforeEach(async () => {
   server = new ScriptedServer()
   session = new TestSession(await server.start())
   api = new TestApi(session)
-  logged = []
+  logLines = []
   watches = createWatches({
     clock: systemClock,
     random: () => 0.5,
-    log: (level, message) => logged.push(`${level} ${message}`),
+    log: (level, message) => logLines.push(`${level} ${message}`),
   })
   phases = []
-  opened = []
+  openWatches = []
   for (const name of ['a', 'b', 'c']) server.put(`shop/${name}`)
 })
 
 afterEach(async () => {
-  for (const watch of opened) watch.release()
+  for (const watch of openWatches) watch.release()
   expect(watches.openCount).toBe(0)
   await eventually(() => expect(server.streams.size).toBe(0))
   api.close()
   await server.stop()
   expect(session.wakeups.listenerCount + session.state.listenerCount + api.discovery.listenerCount).toBe(0)
-  expect(logged.filter(line => line.startsWith('error'))).toEqual([])
+  expect(logLines.filter(line => line.startsWith('error'))).toEqual([])
 })
 
 function open(format: 'objects' | 'metadata' = 'metadata'): ObjectWatch {
   const watch = watches.objects(api, target, format)
-  opened.push(watch)
+  openWatches.push(watch)
   phases.push(watch.phase.get())
   watch.phase.subscribe(phase => phases.push(phase))
   return watch
@@ -253,42 +253,42 @@ describe('recovery', () => {
   test('backs off on repeated 410 errors', async () => {
     const watch = open()
     await eventually(expectLive(watch))
-    const before = server.requests.length
+    const requestsBefore = server.requests.length
     const interval = setInterval(() => server.sendError(410, 'Expired'), 5)
     await new Promise(resolve => setTimeout(resolve, 2000))
     clearInterval(interval)
-    expect(server.requests.length - before).toBeLessThan(8)
+    expect(server.requests.length - requestsBefore).toBeLessThan(8)
     await eventually(expectLive(watch))
   })
 
   test('restarts pagination after a 410', async () => {
     server.canStream = false
     for (let index = 0; index < 1200; index++) server.put(`shop/p${index}`)
-    let expired = 0
+    let secondPageRequests = 0
     server.script = ({ query }, response) => {
-      if (query.get('continue') !== '500' || expired++ > 0) return false
+      if (query.get('continue') !== '500' || secondPageRequests++ > 0) return false
       sendFailure(response, 410, 'Expired')
       return true
     }
     const watch = open()
     await eventually(expectLive(watch))
-    expect(expired).toBe(2)
+    expect(secondPageRequests).toBe(2)
     expect(countLists()).toBe(5)
   })
 
   test('retries the version check and relists after a restore from backup', async () => {
     const watch = open()
     await eventually(expectLive(watch))
-    let checks = 0
+    let checkCount = 0
     server.script = ({ query }, response) => {
       if (query.get('resourceVersionMatch') !== 'NotOlderThan' || query.has('watch')) return false
-      if (++checks < 3) sendFailure(response, 503, 'ServiceUnavailable')
+      if (++checkCount < 3) sendFailure(response, 503, 'ServiceUnavailable')
       else sendFailure(response, 504, 'Too large resource version')
       return true
     }
     server.restoreWithout('shop/b')
     await eventually(expectLive(watch))
-    expect(checks).toBe(3)
+    expect(checkCount).toBe(3)
   })
 
   test('waits for a login after a 401', async () => {
@@ -300,9 +300,9 @@ describe('recovery', () => {
     }
     server.endStreams()
     await eventually(() => expect(watch.phase.get()).toMatchObject({ phase: 'loginNeeded' }))
-    const before = server.requests.length
+    const requestsBefore = server.requests.length
     await new Promise(resolve => setTimeout(resolve, 400))
-    expect(server.requests.length).toBe(before)
+    expect(server.requests.length).toBe(requestsBefore)
     server.script = null
     server.put('shop/d')
     session.setPhase('ready')
@@ -311,7 +311,7 @@ describe('recovery', () => {
 
   test('reports readable namespaces after a 403', async () => {
     session.namespaces.set(['shop', 'web', 'bank'])
-    api.allowed = ['shop', 'web']
+    api.readableNamespaces = ['shop', 'web']
     server.script = (_, response) => {
       sendFailure(response, 403, 'Forbidden')
       return true
@@ -325,7 +325,7 @@ describe('recovery', () => {
       }),
     )
     // A newly configured namespace is added without another cluster-wide request.
-    api.allowed = ['shop', 'web', 'lab']
+    api.readableNamespaces = ['shop', 'web', 'lab']
     session.namespaces.set(['shop', 'web', 'bank', 'lab'])
     await eventually(() =>
       expect(watch.phase.get()).toMatchObject({ readableNamespaces: ['shop', 'web', 'lab'] }),
@@ -418,7 +418,7 @@ describe('recovery', () => {
       ...systemClock,
       after: (milliseconds, run) => systemClock.after(milliseconds + (areTimersFrozen ? 1_000_000 : 0), run),
     }
-    watches = createWatches({ clock, random: () => 0.5, log: (_level, message) => logged.push(message) })
+    watches = createWatches({ clock, random: () => 0.5, log: (_level, message) => logLines.push(message) })
     const watch = open()
     await eventually(expectLive(watch))
     areTimersFrozen = true

@@ -44,7 +44,7 @@ class Registry implements Watches {
   }
 
   share<S extends WatchStore>(api: ApiClient, target: WatchTarget, factory: StoreFactory<S>): SharedWatch<S> {
-    const entries = this.#entries(api, factory)
+    const entries = this.#getOrCreateEntries(api, factory)
     const key = targetKey(target)
     let entry = entries.get(key)
     if (entry === undefined) {
@@ -81,7 +81,7 @@ class Registry implements Watches {
     return environment
   }
 
-  #entries(api: ApiClient, factory: StoreFactory<WatchStore>): Map<string, Entry> {
+  #getOrCreateEntries(api: ApiClient, factory: StoreFactory<WatchStore>): Map<string, Entry> {
     const factories = this.#byClient.get(api) ?? new Map<StoreFactory<WatchStore>, Map<string, Entry>>()
     this.#byClient.set(api, factories)
     const entries = factories.get(factory) ?? new Map<string, Entry>()

@@ -1,9 +1,9 @@
 import { Buffer } from 'node:buffer'
 import { tryParseJson } from '#shared/kube/index.ts'
 
-const key = Buffer.from(',"managedFields":[')
+const managedFieldsKey = Buffer.from(',"managedFields":[')
 /** The brackets that close a Table watch event whose last field is managedFields. */
-const end = Buffer.from(']}}}]}}')
+const eventSuffix = Buffer.from(']}}}]}}')
 
 /** The end of an array with another field after it. Within managedFields there are no arrays. */
 const endOfOtherArray = Buffer.from('],"')
@@ -17,10 +17,10 @@ const endOfOtherArray = Buffer.from('],"')
  * @throws SyntaxError if the line is not valid JSON
  */
 export function parseWithoutManagedFields(line: Buffer): unknown {
-  const from = line.indexOf(key)
-  if (from >= 0 && endsWith(line, end) && line.indexOf(endOfOtherArray, from) < 0) {
+  const keyIndex = line.indexOf(managedFieldsKey)
+  if (keyIndex >= 0 && endsWith(line, eventSuffix) && line.indexOf(endOfOtherArray, keyIndex) < 0) {
     const parsed = tryParseJson(
-      line.toString('utf8', 0, from) + line.toString('utf8', line.length - end.length + 1),
+      line.toString('utf8', 0, keyIndex) + line.toString('utf8', line.length - eventSuffix.length + 1),
     )
     if (hasName(parsed)) return parsed
   }

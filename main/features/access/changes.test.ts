@@ -8,8 +8,8 @@ const ada = userSubject('ada')
 const grant = (verb: string, resource: string) =>
   createMinimalGrant(ada, accessRequest(verb, resource, 'shop')) as [KubeObject, KubeObject]
 const [role, binding] = grant('get', 'secrets')
-const canCreate = grant('create', 'rolebindings.rbac.authorization.k8s.io')
-const canBind = grant('bind', 'roles.rbac.authorization.k8s.io')
+const createGrant = grant('create', 'rolebindings.rbac.authorization.k8s.io')
+const bindGrant = grant('bind', 'roles.rbac.authorization.k8s.io')
 const deleteBinding = (others: readonly KubeObject[]) =>
   computeAccessEffects([role, binding, ...others], [{ before: binding, after: null }], identityOfSubject(ada))
     .effects
@@ -22,72 +22,82 @@ it('lists gained permissions by subject', () => {
 
 it('warns of a lockout only if the user could not restore the binding', () => {
   expect(deleteBinding([])[0]?.causes[0]?.message).toBe('You would have no permission to create it.')
-  expect(deleteBinding(canCreate)[0]?.causes[0]?.message).toContain('permissions that you no longer hold')
-  expect(deleteBinding([...canCreate, ...canBind]).map(({ id }) => id)).toEqual([
+  expect(deleteBinding(createGrant)[0]?.causes[0]?.message).toContain('permissions that you no longer hold')
+  expect(deleteBinding([...createGrant, ...bindGrant]).map(({ id }) => id)).toEqual([
     'ownPermissionsLost',
     'permissionsLost',
   ])
 })
 
-const rbac = (kind: string, name: string, rest: object, labels = {}): KubeObject => ({
+const rbacObject = (kind: string, name: string, rest: object, labels = {}): KubeObject => ({
   apiVersion: 'rbac.authorization.k8s.io/v1',
   kind,
   metadata: { name, labels },
   ...rest,
 })
 const bindingTo = (name: string, users: readonly string[]) =>
-  rbac('ClusterRoleBinding', name, {
+  rbacObject('ClusterRoleBinding', name, {
     roleRef: { kind: 'ClusterRole', name },
     subjects: users.map(user => ({ kind: 'User', name: user })),
   })
-const names = (prefix: string, length: number) => Array.from({ length }, (_, index) => `${prefix}${index}`)
+const numberedNames = (prefix: string, length: number) =>
+  Array.from({ length }, (_, index) => `${prefix}${index}`)
 
 it("reports lost permissions when an aggregated role's last source role is deleted", () => {
   const rules = [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }]
-  const source = rbac('ClusterRole', 'source', { rules }, { team: 'a' })
+  const source = rbacObject('ClusterRole', 'source', { rules }, { team: 'a' })
   const aggregationRule = { clusterRoleSelectors: [{ matchLabels: { team: 'a' } }] }
-  const stored = [source, rbac('ClusterRole', 'all', { rules, aggregationRule }), bindingTo('all', ['ada'])]
+  const stored = [
+    source,
+    rbacObject('ClusterRole', 'all', { rules, aggregationRule }),
+    bindingTo('all', ['ada']),
+  ]
   expect(computeAccessEffects(stored, [{ before: source, after: null }], null).effects).toMatchObject([
     { id: 'permissionsLost', causes: [{ source: 'User ada', message: 'get pods' }] },
   ])
 })
 
 it('handles a binding with 5,000 subjects and skips one that already has the permissions', () => {
-  const rules = names('r', 80).map(resource => ({
+  const rules = numberedNames('r', 80).map(resource => ({
     apiGroups: [''],
     resources: [resource],
-    verbs: names('v', 8),
+    verbs: numberedNames('v', 8),
   }))
-  const stored = [...['a', 'b'].map(name => rbac('ClusterRole', name, { rules })), bindingTo('b', ['u7'])]
+  const stored = [
+    ...['a', 'b'].map(name => rbacObject('ClusterRole', name, { rules })),
+    bindingTo('b', ['u7']),
+  ]
   const { effects } = computeAccessEffects(
     stored,
-    [{ before: null, after: bindingTo('a', names('u', 5000)) }],
+    [{ before: null, after: bindingTo('a', numberedNames('u', 5000)) }],
     null,
   )
   expect(effects).toMatchObject([{ id: 'permissionsGained', count: 4999, omittedCauses: 4949 }])
 })
 
 it('reports a gap for a role with too many permissions to compare', () => {
-  const [apiGroups, resources, verbs] = ['g', 'r', 'v'].map(prefix => names(prefix, 1000))
-  const huge = rbac('ClusterRole', 'huge', { rules: [{ apiGroups, resources, verbs }] })
-  expect(computeAccessEffects([huge], [{ before: null, after: bindingTo('huge', ['ada']) }], null)).toEqual({
+  const [apiGroups, resources, verbs] = ['g', 'r', 'v'].map(prefix => numberedNames(prefix, 1000))
+  const hugeRole = rbacObject('ClusterRole', 'huge', { rules: [{ apiGroups, resources, verbs }] })
+  expect(
+    computeAccessEffects([hugeRole], [{ before: null, after: bindingTo('huge', ['ada']) }], null),
+  ).toEqual({
     effects: [],
     gaps: [expect.stringContaining('too many permissions')],
   })
 })
 
 it('summarizes the edit of a role that is bound in many namespaces', () => {
-  const team = (verbs: readonly string[]) =>
-    rbac('ClusterRole', 'team', { rules: [{ apiGroups: [''], resources: ['secrets'], verbs }] })
-  const bindings = ['shop', ...names('team-', 10)].map(namespace => ({
+  const teamRole = (verbs: readonly string[]) =>
+    rbacObject('ClusterRole', 'team', { rules: [{ apiGroups: [''], resources: ['secrets'], verbs }] })
+  const bindings = ['shop', ...numberedNames('team-', 10)].map(namespace => ({
     ...bindingTo('team', ['ada', `owner-${namespace}`]),
     kind: 'RoleBinding',
     metadata: { name: 'team', namespace },
   }))
-  const change = { before: team(['get', 'list']), after: team(['list']) }
+  const change = { before: teamRole(['get', 'list']), after: teamRole(['list']) }
   const [lost, ...rest] = computeAccessEffects([role, binding, ...bindings], [change], null).effects
   expect([lost?.id, lost?.count, rest]).toEqual(['permissionsLost', 12, []])
-  const expected = names('get secrets in namespace team-', 8)
+  const expected = numberedNames('get secrets in namespace team-', 8)
   expect(lost?.causes.slice(0, 2)).toMatchObject([
     { source: 'User ada', message: [...expected, 'and more in 2 other namespaces'].join('; ') },
     { source: 'User owner-shop', message: 'get secrets in namespace shop' },
@@ -95,39 +105,41 @@ it('summarizes the edit of a role that is bound in many namespaces', () => {
 })
 
 describe('a binding whose role cannot be read', () => {
-  const admins = (subjects: readonly object[], name = 'admins'): KubeObject => ({
+  const adminBinding = (subjects: readonly object[], name = 'admins'): KubeObject => ({
     ...bindingTo('shop-admin', []),
     kind: 'RoleBinding',
     metadata: { name, namespace: 'shop' },
     subjects,
   })
-  const [ownBinding, bob] = [admins([ada]), userSubject('bob')]
+  const [ownBinding, bob] = [adminBinding([ada]), userSubject('bob')]
   const review = (
     before: KubeObject,
     after: KubeObject | null,
     others: readonly KubeObject[] = [],
     kinds = ['ClusterRole'],
   ) => computeAccessEffects([before, ...others], [{ before, after }], identityOfSubject(ada), kinds).effects
-  const ids = (...args: Parameters<typeof review>) => review(...args).map(({ id }) => id)
+  const effectIds = (...args: Parameters<typeof review>) => review(...args).map(({ id }) => id)
 
   it('lists who gains and loses the role, and warns of a lockout', () => {
     const message = 'ClusterRole shop-admin in namespace shop'
-    expect(review(ownBinding, admins([bob]))).toMatchObject([
+    expect(review(ownBinding, adminBinding([bob]))).toMatchObject([
       { id: 'possibleLockout', severity: 'danger' },
       { id: 'rolesLost', causes: [{ source: 'User ada', message }] },
       { id: 'rolesGained', causes: [{ source: 'User bob', message }] },
     ])
-    expect(ids(admins([{ kind: 'Group', name: 'system:authenticated' }]), null)).toContain('possibleLockout')
+    expect(effectIds(adminBinding([{ kind: 'Group', name: 'system:authenticated' }]), null)).toContain(
+      'possibleLockout',
+    )
   })
 
   it('does not warn if the user keeps the role or has all permissions', () => {
-    expect(ids(admins([ada, bob]), ownBinding)).toEqual(['rolesLost'])
-    expect(ids(ownBinding, null, [admins([ada], 'second')])).toEqual([])
-    expect(ids(ownBinding, null, grant('*', '*.*'))).toEqual(['rolesLost'])
+    expect(effectIds(adminBinding([ada, bob]), ownBinding)).toEqual(['rolesLost'])
+    expect(effectIds(ownBinding, null, [adminBinding([ada], 'second')])).toEqual([])
+    expect(effectIds(ownBinding, null, grant('*', '*.*'))).toEqual(['rolesLost'])
   })
 
   it('reports nothing if the role is known not to exist', () => {
-    expect(ids(ownBinding, null, [], [])).toEqual([])
+    expect(effectIds(ownBinding, null, [], [])).toEqual([])
   })
 
   it('reports only a possible lockout while the user keeps an unreadable role', () => {
@@ -151,12 +163,12 @@ describe('escalation paths', () => {
       added.map(after => ({ before: null, after })),
       null,
     )
-  const jobs = grant('create', 'jobs.batch')
+  const jobGrant = grant('create', 'jobs.batch')
 
   it('reports a new path with its steps', () => {
     const message =
       'Could run a Pod as ServiceAccount shop/deployer, then request a token for ServiceAccount data/admin, which is a cluster administrator.'
-    expect(addObjects(jobs).effects).toMatchObject([
+    expect(addObjects(jobGrant).effects).toMatchObject([
       { id: 'escalation', severity: 'danger', causes: [{ source: 'User ada', message }] },
       { id: 'permissionsGained' },
     ])
@@ -169,12 +181,15 @@ describe('escalation paths', () => {
   })
 
   it('does not report a harmless grant, or a subject that had a path already', () => {
-    for (const { effects } of [addObjects(grant('get', 'pods')), addObjects(jobs, grant('create', 'pods'))])
+    for (const { effects } of [
+      addObjects(grant('get', 'pods')),
+      addObjects(jobGrant, grant('create', 'pods')),
+    ])
       expect(effects.map(({ id }) => id)).toEqual(['permissionsGained'])
   })
 
   it('searches bindings with more than 1,000 subjects', () => {
-    expect(addObjects(jobs, [bindingTo('many', names('u', 1000))])).toMatchObject({
+    expect(addObjects(jobGrant, [bindingTo('many', numberedNames('u', 1000))])).toMatchObject({
       effects: [{ id: 'escalation' }, { id: 'permissionsGained' }],
       gaps: [],
     })

@@ -33,17 +33,17 @@ export function computeAccessEffects(
   self: Subject | null,
   unreadableKinds: readonly string[] = [],
 ): { readonly effects: readonly ImpactEffect[]; readonly gaps: readonly string[] } {
-  const changed = new Set(changes.flatMap(({ before, after }) => before ?? after ?? []).map(labelOf))
-  const unchanged = stored.filter(object => !changed.has(labelOf(object)))
+  const changedLabels = new Set(changes.flatMap(({ before, after }) => before ?? after ?? []).map(labelOf))
+  const unchanged = stored.filter(object => !changedLabels.has(labelOf(object)))
   const getObjects = (side: keyof Change) => [...unchanged, ...changes.flatMap(change => change[side] ?? [])]
   const before = new AccessModel(getObjects('before'), true)
   // Clear the stored aggregated rules, so that they are recomputed from the remaining source roles.
-  const aggregated = new Set(
+  const aggregatedRoles = new Set(
     before.bindings.flatMap(({ role, rules }) => (rules?.[0]?.aggregatedFrom ? rbacLabel(role) : [])),
   )
   const after = new AccessModel(
     getObjects('after').map(object =>
-      object.aggregationRule && aggregated.has(labelOf(object)) ? { ...object, rules: [] } : object,
+      object.aggregationRule && aggregatedRoles.has(labelOf(object)) ? { ...object, rules: [] } : object,
     ),
     true,
   )
@@ -53,17 +53,17 @@ export function computeAccessEffects(
     (unreadableKinds.includes(role.kind) ||
       (role.kind === 'ClusterRole' && [before, after].some(model => model.absentDefaultRoles.has(role.name))))
   const isAffected = (binding: Binding): boolean =>
-    hasUnknownRole(binding) && changed.has(rbacLabel(binding.ref))
-  const unresolvedEffects = getUnknownRoleEffects(before, after, isAffected, self)
+    hasUnknownRole(binding) && changedLabels.has(rbacLabel(binding.ref))
+  const unknownRoleEffects = getUnknownRoleEffects(before, after, isAffected, self)
   try {
     const effects = computeEffects(before, after, changes, self, hasUnknownRole)
     const hasGains = effects.some(({ id, count }) => id === 'permissionsGained' && count > 0)
     const escalationEffects = hasGains ? [getEscalationEffect(before, after)] : []
-    return { effects: sortBySeverity([...unresolvedEffects, ...effects, ...escalationEffects]), gaps }
+    return { effects: sortBySeverity([...unknownRoleEffects, ...effects, ...escalationEffects]), gaps }
   } catch (error) {
     if (!(error instanceof TooManyPermissions)) throw error
     return {
-      effects: sortBySeverity(unresolvedEffects),
+      effects: sortBySeverity(unknownRoleEffects),
       gaps: [...gaps, 'The change affects too many permissions to compare.'],
     }
   }
@@ -174,8 +174,8 @@ function summarizePermissions(bindings: readonly Binding[]): string {
   const byNamespace = Map.groupBy(bindings, ({ ref }) => ref.namespace)
   const namespaces = [...byNamespace.keys()].sort()
   const permissions = namespaces.slice(0, maxNamespaces).flatMap(namespace => {
-    const distinct = new Map(byNamespace.get(namespace)?.map(entry => [entry.rules, entry]))
-    return expandPermissions(toScopedRules([...distinct.values()]))
+    const byRules = new Map(byNamespace.get(namespace)?.map(entry => [entry.rules, entry]))
+    return expandPermissions(toScopedRules([...byRules.values()]))
   })
   const groups = [
     ...Map.groupBy(permissions, entry =>
@@ -190,7 +190,7 @@ function summarizePermissions(bindings: readonly Binding[]): string {
     )
   const moreResources =
     groups.length > maxResources ? [`and ${pluralize(groups.length - maxResources, 'more resource')}`] : []
-  const omitted = namespaces.length - maxNamespaces
-  const moreNamespaces = omitted > 0 ? [`and more in ${pluralize(omitted, 'other namespace')}`] : []
+  const omittedCount = namespaces.length - maxNamespaces
+  const moreNamespaces = omittedCount > 0 ? [`and more in ${pluralize(omittedCount, 'other namespace')}`] : []
   return [...descriptions, ...moreResources, ...moreNamespaces].join('; ')
 }

@@ -1,6 +1,6 @@
 import { Reviews } from '#main/cluster/api/index.ts'
 import { LiveView } from '#main/cluster/live/index.ts'
-import type { Impact, OpenState } from '#shared/ipc/index.ts'
+import type { Impact, StreamSource } from '#shared/ipc/index.ts'
 import { getSourceWarnings, isEqual, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { computeAccessEffects } from './changes.ts'
@@ -34,7 +34,7 @@ export function watchAccessImpact(
   { contexts, watches, clock, sourcesFor, fromSnapshot }: AccessDependencies,
   planned: PlannedChanges,
   notify: () => void,
-): OpenState<unknown, Impact> | null {
+): StreamSource<unknown, Impact> | null {
   const { context } = planned
   const changes = planned.changes.filter(({ before, after }) => isRbac(before) || isRbac(after))
   const dryRunGaps = planned.unknown

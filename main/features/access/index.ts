@@ -2,7 +2,7 @@
 
 import { Reviews } from '#main/cluster/api/index.ts'
 import { LiveView, type Sources } from '#main/cluster/live/index.ts'
-import type { AccessQuery, AccessState, HandlersOf, OpenState } from '#shared/ipc/index.ts'
+import type { AccessQuery, AccessState, HandlersOf, StreamSource } from '#shared/ipc/index.ts'
 import { type ContextId, itemsOf } from '#shared/kube/index.ts'
 import { evaluateFlowControl, flowGroup } from './flow.ts'
 import { type AccessDependencies, isLoading, RbacReader } from './inputs.ts'
@@ -37,7 +37,7 @@ function openAccessView(
   defaultNamespace: string,
   initialQuery: AccessQuery,
   notify: () => void,
-): OpenState<AccessQuery, AccessState> {
+): StreamSource<AccessQuery, AccessState> {
   const api = contexts.get(context)
   const view = new LiveView({ api, watches, clock, notify, debounceMs: 100 })
   const { onChange } = view

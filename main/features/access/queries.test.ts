@@ -11,7 +11,7 @@ import { whoCan } from './whoCan.ts'
 
 const grant = (user: string, verb: string, resource: string, namespace = 'shop') =>
   createMinimalGrant(userSubject(user), accessRequest(verb, resource, namespace))
-const unreadable: readonly SourceNote[] = [{ kind: 'RoleBinding', state: 'unreadable' }]
+const unreadableNotes: readonly SourceNote[] = [{ kind: 'RoleBinding', state: 'unreadable' }]
 const resources = [
   { group: '', resource: 'secrets', namespaced: true },
   { group: '', resource: 'namespaces', namespaced: false },
@@ -35,8 +35,8 @@ function createInput(
     ...{ type: 'whoCan', verb: 'get', resource: 'secrets', name: '', namespace: 'shop', subject: '' },
     ...setup.query,
   }
-  const access: AccessQueryInput['reviews']['access'] = ({ subject }, isOwn) => {
-    const state = states[subject.username] ?? (isOwn ? 'denied' : 'allowed')
+  const access: AccessQueryInput['reviews']['access'] = ({ subject }, isCurrentUser) => {
+    const state = states[subject.username] ?? (isCurrentUser ? 'denied' : 'allowed')
     if (state !== 'allowed' && state !== 'denied') return { state, reason: 'timeout' }
     return { state: 'done', value: { decision: state === 'allowed' ? 'allow' : 'noOpinion', reason: '' } }
   }
@@ -81,7 +81,7 @@ describe('access reviews', () => {
     expect(queryWhoCan({ states: { me: 'allowed' } }).disagreements).toEqual([
       expect.stringContaining('also allows you (me), through another authorizer.'),
     ])
-    expect(queryWhoCan({ states: { me: 'allowed' }, notes: unreadable }).disagreements).toEqual([
+    expect(queryWhoCan({ states: { me: 'allowed' }, notes: unreadableNotes }).disagreements).toEqual([
       expect.stringContaining('through a binding that you cannot read or another authorizer.'),
     ])
   })
@@ -191,21 +191,25 @@ describe('comparing permissions', () => {
     expect(getPermissions('carol').note).toBe(
       'No binding names User carol. Any permissions come from its groups.',
     )
-    expect(getPermissions('carol', objects, unreadable).note).toBe('No readable binding names User carol.')
+    expect(getPermissions('carol', objects, unreadableNotes).note).toBe(
+      'No readable binding names User carol.',
+    )
     for (const subject of ['ada', 'User:ada', '', 'Group:system:masters'])
       expect(getPermissions(subject).note).toBe('')
   })
 
   it('marks a subject as incomplete if bindings are unreadable', () => {
     expect(getPermissions('ada').isComplete).toBe(true)
-    expect(getPermissions('ada', objects, unreadable).isComplete).toBe(false)
+    expect(getPermissions('ada', objects, unreadableNotes).isComplete).toBe(false)
   })
 
   it('omits a rule with too many permissions to show', () => {
-    const many = Array.from({ length: 1000 }, (_, index) => `x${index}`)
-    const rules = [{ apiGroups: many, resources: many, verbs: many }]
-    const huge = grant('ada', 'get', 'nodes').map(item => (item.kind === 'Role' ? { ...item, rules } : item))
-    const result = getPermissions('ada', [...huge, ...objects])
+    const names = Array.from({ length: 1000 }, (_, index) => `x${index}`)
+    const rules = [{ apiGroups: names, resources: names, verbs: names }]
+    const hugeGrant = grant('ada', 'get', 'nodes').map(item =>
+      item.kind === 'Role' ? { ...item, rules } : item,
+    )
+    const result = getPermissions('ada', [...hugeGrant, ...objects])
     expect([result.rules.length, result.isComplete]).toEqual([2, false])
   })
 })

@@ -57,11 +57,12 @@ export function buildRequests(
       inAnyNamespace: fixedNamespace === null && query.namespace === '',
     }
   })
-  const isUnlisted = isUrl || target.group === '*' || ['*', ...virtualResources].includes(target.resource)
+  const isOutsideDiscovery =
+    isUrl || target.group === '*' || ['*', ...virtualResources].includes(target.resource)
   return {
     request: requests[0]?.request ?? target,
     requests,
-    isUnknownResource: info === undefined && !isUnlisted,
+    isUnknownResource: info === undefined && !isOutsideDiscovery,
   }
 }
 
@@ -90,8 +91,8 @@ export function reviewAccess(
   request: AccessRequest,
   expected: boolean,
 ): AccessReview {
-  const isOwn = identity === self
-  const outcome = reviews.access(toAuthorizationRequest(identity, request), isOwn, `${isOwn} ${expected}`)
+  const isSelf = identity === self
+  const outcome = reviews.access(toAuthorizationRequest(identity, request), isSelf, `${isSelf} ${expected}`)
   if (outcome.state === 'failed') return outcome
   if (outcome.state !== 'done') return { state: outcome.state, reason: '' }
   const { decision, reason, error = '' } = outcome.value

@@ -8,13 +8,13 @@ import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
 import { RiskReader } from './risks.ts'
 import type { EscalationJob } from './worker.ts'
 
-const watched = vi.hoisted(() => ({ pods: [] as readonly object[] }))
+const mockWatch = vi.hoisted(() => ({ pods: [] as readonly object[] }))
 
 vi.mock('#main/cluster/live/index.ts', () => ({
-  createFactStoreFactory: () => null,
+  defineSummaryStore: () => null,
   KindWatch: class {
-    get facts() {
-      return watched.pods
+    get summaries() {
+      return mockWatch.pods
     }
     source = () => ({ state: 'live', error: null })
   },
@@ -26,7 +26,7 @@ vi.mock('#main/platform/workers/jobWorker.ts', () => ({
   },
 }))
 
-const setup = {
+const watchOptions = {
   api: { session: { state: { get: () => ({}) } } },
   onChange: vi.fn(),
 } as unknown as KindWatchOptions
@@ -39,7 +39,7 @@ const emptyList = { state: 'known', items: [], staleSince: null } as const
 
 const rbac = { notes: [], gaps: [], objects, model: new AccessModel(objects) }
 
-async function getEscalationSteps(pods: ObjectListState, reader = new RiskReader(setup, true)) {
+async function getEscalationSteps(pods: ObjectListState, reader = new RiskReader(watchOptions, true)) {
   const sources = { readKind: (_group, kind) => (kind === 'Pod' ? pods : emptyList) } as Sources
   reader.read(sources, rbac)
   await new Promise(setImmediate)
@@ -55,9 +55,9 @@ it('assumes a Pod exists if the snapshot may be missing Pods', async () => {
 })
 
 it('reruns the search only if a changed Pod uses a ServiceAccount with an escalation path', async () => {
-  const reader = new RiskReader(setup, false)
+  const reader = new RiskReader(watchOptions, false)
   const stepsWith = (...accounts: readonly string[]) => {
-    watched.pods = accounts.map(name => ({ namespace: 'ops', name, serviceAccount: name }))
+    mockWatch.pods = accounts.map(name => ({ namespace: 'ops', name, serviceAccount: name }))
     return getEscalationSteps(emptyList, reader)
   }
   expect(await stepsWith('web')).toBeUndefined()

@@ -1,5 +1,5 @@
 import {
-  createFactStoreFactory,
+  defineSummaryStore,
   KindWatch,
   type KindWatchOptions,
   type Sources,
@@ -9,7 +9,7 @@ import {
   getListError,
   isEqual,
   itemsOf,
-  knownMinor,
+  parseMinorVersion,
   type SourceNote,
   textAt,
   toStrictSourceNote,
@@ -21,7 +21,7 @@ import { createAccessWorker, isLoading, type Rbac } from './inputs.ts'
 import { isSystemComponent } from './queryInput.ts'
 import type { EscalationJob } from './worker.ts'
 
-const podStoreFactory = createFactStoreFactory(
+const podStoreFactory = defineSummaryStore(
   'objects',
   ({ namespace, name, object }): ServiceAccountUsage | null =>
     !object || ['Succeeded', 'Failed'].includes(textAt(object, 'status', 'phase'))
@@ -56,7 +56,7 @@ export class RiskReader {
   constructor(options: KindWatchOptions, isSnapshot: boolean) {
     this.#options = options
     this.#isSnapshot = isSnapshot
-    this.#pods = new KindWatch(options, { group: '', kind: 'Pod', stores: podStoreFactory })
+    this.#pods = new KindWatch(options, { group: '', kind: 'Pod', storeFactory: podStoreFactory })
   }
 
   read(
@@ -92,13 +92,13 @@ export class RiskReader {
       serviceAccount: textAt(annotations, 'kubernetes.io/service-account.name'),
     }))
     const uses = {
-      pods: isLoaded('Pod') ? this.#pods.facts : null,
+      pods: isLoaded('Pod') ? this.#pods.summaries : null,
       tokens: isLoaded('Secret') ? tokens : null,
     }
     const { last } = this.#worker
-    const minorVersion = knownMinor(this.#options.api.session.state.get().serverVersion)
+    const minorVersion = parseMinorVersion(this.#options.api.session.state.get().serverVersion)
     if (last?.job.objects !== objects || !hasSameUsage(last.result, last.job.uses, uses))
-      void this.#worker.start({ objects, uses, minor: minorVersion }, this.#options.onChange)
+      void this.#worker.start({ objects, uses, minorVersion }, this.#options.onChange)
     if (last === undefined) return { notes, result: null }
     const names = new Set(
       itemsOf(serviceAccounts).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),

@@ -19,7 +19,7 @@ import {
 } from './queryInput.ts'
 
 const maxReviews = 50
-const skipped: AccessReview = { state: 'skipped', reason: '' }
+const skippedReview: AccessReview = { state: 'skipped', reason: '' }
 const specialVerbs = /^(\*|bind|escalate|approve|sign|attest|use|proxy|post|put|head|options|impersonate.*)$/
 
 interface Match extends RbacSubject {
@@ -96,9 +96,9 @@ function getSecretReaderNotes(
   const requests = ['list', 'watch']
     .filter(verb => !input.requests.some(({ request }) => request.verb === verb))
     .map(verb => ({ ...getRequest, request: { ...getRequest.request, verb } }))
-  const keys = new Set(shownSubjects.map(subjectKey))
+  const shownKeys = new Set(shownSubjects.map(subjectKey))
   const others = findAllowedSubjects({ ...input, requests }).filter(
-    entry => !entry.isDefault && !keys.has(subjectKey(entry)),
+    entry => !entry.isDefault && !shownKeys.has(subjectKey(entry)),
   )
   return others.length === 0
     ? []
@@ -111,11 +111,11 @@ export function whoCan(input: AccessQueryInput): WhoCanResult {
   const { request, requests, isUnknownResource, rbac, self } = input
   const subjects = findAllowedSubjects(input).map(({ byVerb, ...subject }, index): AllowedSubject => {
     const scopes = groupScopes(byVerb, entry =>
-      index < maxReviews ? reviewAccess(input, identityOfSubject(subject), entry, true) : skipped,
+      index < maxReviews ? reviewAccess(input, identityOfSubject(subject), entry, true) : skippedReview,
     )
-    const worst = scopes.find(({ review }) => review.state !== 'allowed') ?? scopes[0]
+    const worstScope = scopes.find(({ review }) => review.state !== 'allowed') ?? scopes[0]
     const verbs = byVerb.map(entry => entry.request.verb)
-    return { ...subject, verbs, scopes, review: worst?.review ?? skipped }
+    return { ...subject, verbs, scopes, review: worstScope?.review ?? skippedReview }
   })
   const authorizer = detectAuthorizer(input)
   const ownReviews = requests.flatMap(entry =>
@@ -123,7 +123,7 @@ export function whoCan(input: AccessQueryInput): WhoCanResult {
       ? []
       : reviewAccess(input, self, entry.request, false),
   )
-  const failed = subjects.find(({ review }) => review.state === 'failed')
+  const failedSubject = subjects.find(({ review }) => review.state === 'failed')
   const denied = subjects.filter(({ review }) => review.state === 'denied')
   const isComplete = rbac.notes.every(({ state }) => state === 'live')
   const disagreements = [
@@ -143,7 +143,9 @@ export function whoCan(input: AccessQueryInput): WhoCanResult {
         .map(entry => entry.request.verb)
         .filter(verb => !apiVerbs.includes(verb) && !specialVerbs.test(verb))
         .map(verb => `"${verb}" is not a standard verb. It is used as typed.`),
-      ...(failed ? [`Could not confirm the subjects with access reviews: ${failed.review.reason}`] : []),
+      ...(failedSubject
+        ? [`Could not confirm the subjects with access reviews: ${failedSubject.review.reason}`]
+        : []),
     ],
     notes: [...getScopeNotes(input), ...getSecretReaderNotes(input, subjects)],
     isUnknownResource,

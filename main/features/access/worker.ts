@@ -7,11 +7,11 @@ import { computeAccessEffects } from './changes.ts'
 export type EscalationJob = {
   objects: readonly KubeObject[]
   uses: ServiceAccountUsages
-  minor: number | null
+  minorVersion: number | null
 }
 
 serveJobs<EscalationJob | Parameters<typeof computeAccessEffects>>(job =>
   'uses' in job
-    ? findEscalationPaths(new AccessModel(job.objects), job.uses, job.minor)
+    ? findEscalationPaths(new AccessModel(job.objects), job.uses, job.minorVersion)
     : computeAccessEffects(...job),
 )

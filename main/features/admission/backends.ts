@@ -31,7 +31,7 @@ export function readBackends(sources: Sources, decode: BundleDecoder): BackendIn
       namespace: '',
       name: object.metadata.name,
     },
-    unavailable: getUnavailableReason(object),
+    unavailableReason: getUnavailableReason(object),
   })
   return {
     sources: [toSourceNote('CustomResourceDefinition', crds), toSourceNote('APIService', apiServices)],

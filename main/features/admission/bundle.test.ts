@@ -10,12 +10,12 @@ const pem = {
 }
 const base64 = (text: string) => Buffer.from(text).toString('base64')
 
-const day = 86_400_000
+const dayMs = 86_400_000
 
 describe('decodeBundle', () => {
   it('decodes the subject, issuer, validity and CA flag', () => {
-    const { certificates, rejected, failure } = decodeBundle(base64(pem.ca))
-    expect({ rejected, failure }).toEqual({ rejected: 0, failure: '' })
+    const { certificates, invalidCount, failure } = decodeBundle(base64(pem.ca))
+    expect({ rejected: invalidCount, failure }).toEqual({ rejected: 0, failure: '' })
     expect(certificates).toMatchObject([
       {
         subject: 'CN=acme-ca, O=Acme',
@@ -25,7 +25,7 @@ describe('decodeBundle', () => {
       },
     ])
     const [ca] = certificates
-    expect((ca?.notAfter ?? 0) - Date.now()).toBeGreaterThan(29 * day)
+    expect((ca?.notAfter ?? 0) - Date.now()).toBeGreaterThan(29 * dayMs)
     expect(ca?.fingerprint).toMatch(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/)
   })
 
@@ -52,8 +52,8 @@ describe('decodeBundle', () => {
     const key = '-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n'
     const bundle = decodeBundle(base64(garbage + key + pem.ca))
     expect(bundle.certificates).toHaveLength(1)
-    expect(bundle.rejected).toBe(2)
-    expect(decodeBundle(base64(garbage))).toMatchObject({ rejected: 1, failure: 'noCertificate' })
+    expect(bundle.invalidCount).toBe(2)
+    expect(decodeBundle(base64(garbage))).toMatchObject({ invalidCount: 1, failure: 'noCertificate' })
   })
 
   it('accepts line-wrapped base64', () => {
@@ -68,7 +68,7 @@ describe('decodeBundle', () => {
     ['Ag==', 'notPem'],
     [Buffer.from('-----BEGIN CERTIFICATE-----\nAAAA').toString('base64'), 'notPem'],
   ])('%j fails as %s', (text, failure) => {
-    expect(decodeBundle(text)).toEqual({ certificates: [], rejected: 0, failure })
+    expect(decodeBundle(text)).toEqual({ certificates: [], invalidCount: 0, failure })
   })
 
   it('caches decoded bundles', () => {

@@ -15,12 +15,12 @@ export function decodeBundle(caBundle: string): CertificateBundle {
   const blocks = [...text.matchAll(pemBlockPattern)]
   if (blocks.length === 0) return failedBundle('notPem')
   const certificates = readPem(text).map(describeCertificate)
-  const rejected = blocks.length - certificates.length
-  return { certificates, rejected, failure: certificates.length === 0 ? 'noCertificate' : '' }
+  const invalidCount = blocks.length - certificates.length
+  return { certificates, invalidCount, failure: certificates.length === 0 ? 'noCertificate' : '' }
 }
 
 function failedBundle(failure: CertificateBundle['failure']): CertificateBundle {
-  return { certificates: [], rejected: 0, failure }
+  return { certificates: [], invalidCount: 0, failure }
 }
 
 export function describeCertificate(certificate: X509Certificate): Certificate {

@@ -23,7 +23,7 @@ export function readCatalog(
   const expressionFindings = getFindings()?.findings.filter(
     finding => /^(expression|mutation)-/.test(finding.id) && finding.severity === 'high',
   )
-  const withErrors = policies.map(policy => {
+  const policiesWithErrors = policies.map(policy => {
     const failure = expressionFindings?.find(
       ({ objects: [subject] }) => subject?.kind === policy.kind && subject.ref.name === policy.name,
     )
@@ -35,12 +35,12 @@ export function readCatalog(
     }
     return problem ? { ...policy, problems: [problem, ...policy.problems] } : policy
   })
-  const native = { ...rest, policies: withErrors }
+  const nativeCatalog = { ...rest, policies: policiesWithErrors }
   const { state, notes } = readEngineSnapshot(sources)
   const isPartial = sources.served.isPartial === true && sources.served.isComplete !== true
   if (state.policies.length === 0)
     return {
-      ...buildPolicyCatalog(snapshot.namespaces, [native, { sources: notes, policies: [] }]),
+      ...buildPolicyCatalog(snapshot.namespaces, [nativeCatalog, { sources: notes, policies: [] }]),
       isPartial,
     }
   const webhookState = readWebhookSnapshot(sources, decode)
@@ -53,7 +53,7 @@ export function readCatalog(
   const hasMetrics = (getFindings()?.metrics.state ?? 'notRead') !== 'notRead'
   const sourceNotes = hasMetrics ? notes : [...notes, { kind: 'Webhook', state: 'loading' } as const]
   return {
-    ...buildPolicyCatalog(snapshot.namespaces, [withEnginePolicies(native, cluster, sourceNotes)]),
+    ...buildPolicyCatalog(snapshot.namespaces, [withEnginePolicies(nativeCatalog, cluster, sourceNotes)]),
     isPartial,
   }
 }

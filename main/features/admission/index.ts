@@ -15,7 +15,13 @@ import {
   type ViewDependencies,
 } from '#main/cluster/live/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
-import type { FailureReport, HandlersOf, OpenState, StalledRequest, StalledTrace } from '#shared/ipc/index.ts'
+import type {
+  FailureReport,
+  HandlersOf,
+  StalledRequest,
+  StalledTrace,
+  StreamSource,
+} from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
 import { auditHandlers } from './audit/handlers.ts'
@@ -60,7 +66,7 @@ export interface AdmissionDependencies extends ViewDependencies, SnapshotChecks 
 interface Admission {
   readonly handlers: HandlersOf<'admission' | 'violations'>
   readonly failures: StreamFactory<never, FailureReport>
-  traceStalled(api: ApiClient, request: StalledRequest, notify: () => void): OpenState<never, StalledTrace>
+  traceStalled(api: ApiClient, request: StalledRequest, notify: () => void): StreamSource<never, StalledTrace>
 }
 
 export function createAdmission(deps: AdmissionDependencies): Admission {
@@ -97,12 +103,14 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
       }
       return liveView.start(sources => readCatalog(sourcesFor(context, sources), decode, getFindings))
     },
-    'admission.webhooks': ({ context }, notify) => startView(context, notify, sources => readWebhooks(sources, decode)),
-    'admission.backend': ({ context, backend }, notify) => startView(context, notify, sources => readBackend(sources, decode, backend)),
+    'admission.webhooks': ({ context }, notify) =>
+      startView(context, notify, sources => readWebhooks(sources, decode)),
+    'admission.backend': ({ context, backend }, notify) =>
+      startView(context, notify, sources => readBackend(sources, decode, backend)),
     'admission.backends': ({ context }, notify) => {
       const liveView = createView(context, notify)
       const crds = liveView.register(new CrdSummaryWatch(liveView))
-      return liveView.start(sources => readBackends(sourcesFor(context, crds.apply(sources)), decode))
+      return liveView.start(sources => readBackends(sourcesFor(context, crds.wrapSources(sources)), decode))
     },
     'admission.causes': ({ contexts: ids, text, namespace }, notify) => {
       const read = createCauseReader(text, namespace)

@@ -12,12 +12,14 @@ class MemoryWatches implements Pick<Watches, 'objects'> {
   readonly open = new Map<ObjectWatch, { target: WatchTarget; notify: () => void }>()
   readonly store = new Map<string, KubeObject[]>()
   readonly phases = new Map<string, SourcePhase>()
-  readonly opened: string[] = []
+  readonly openedTargets: string[] = []
 
   objects(_api: ApiClient, target: WatchTarget): ObjectWatch {
     const { store, phases, open } = this
     const key = resourceKey(target.resource)
-    this.opened.push([key, target.namespace, target.labelSelector, target.fieldSelector].join(' ').trim())
+    this.openedTargets.push(
+      [key, target.namespace, target.labelSelector, target.fieldSelector].join(' ').trim(),
+    )
     const listeners = new Set<() => void>()
     const watch: ObjectWatch = {
       phase: { get: () => phases.get(key) ?? { phase: 'live' } } as ObjectWatch['phase'],
@@ -203,14 +205,14 @@ describe('the policy view', () => {
     watches.set(policyKey, policy)
     watches.set(bindingKey, bindingTo('one'))
     clock.advance(50)
-    expect(watches.opened.at(-1)).toBe('/v1/configmaps shop  metadata.name=one')
+    expect(watches.openedTargets.at(-1)).toBe('/v1/configmaps shop  metadata.name=one')
     expect(take()?.bindings[0]?.problems).toEqual([])
-    const count = watches.open.size
+    const openCount = watches.open.size
     watches.set(bindingKey, bindingTo('two'))
     clock.advance(50)
-    expect(watches.opened.at(-1)).toBe('/v1/configmaps shop  metadata.name=two')
+    expect(watches.openedTargets.at(-1)).toBe('/v1/configmaps shop  metadata.name=two')
     expect(take()?.bindings[0]?.problems[0]?.id).toBe('parameter-missing')
-    expect(watches.open.size).toBe(count)
+    expect(watches.open.size).toBe(openCount)
     state.close()
   })
 
@@ -262,13 +264,13 @@ describe('the webhook view', () => {
     const { watches, clock, handlers } = harness()
     watches.store.set(webhookKey, [webhookInNamespace('acme')])
     const state = handlers['admission.webhooks']({ context: 'c' }, () => undefined)
-    const namespaced = () =>
+    const watchedTargets = () =>
       [...watches.open.values()].map(({ target }) => `${target.resource.resource} ${target.namespace}`)
-    expect(namespaced()).toEqual(expect.arrayContaining(['services acme', 'endpointslices acme']))
+    expect(watchedTargets()).toEqual(expect.arrayContaining(['services acme', 'endpointslices acme']))
     watches.set(webhookKey, webhookInNamespace('shop'))
     clock.advance(50)
-    expect(namespaced()).toEqual(expect.arrayContaining(['services shop', 'endpointslices shop']))
-    expect(namespaced()).not.toContain('services acme')
+    expect(watchedTargets()).toEqual(expect.arrayContaining(['services shop', 'endpointslices shop']))
+    expect(watchedTargets()).not.toContain('services acme')
     state.close()
   })
 

@@ -1,4 +1,4 @@
-import { createFactStoreFactory, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
+import { defineSummaryStore, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
 import { apiVersionOf, type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
@@ -14,7 +14,7 @@ const isOwnedKind = ({ apiVersion, kind }: AuditedObject): boolean =>
   ownedKinds.has(kind) && (apiVersion === '' || parseApiVersion(apiVersion).group === ownedKinds.get(kind))
 
 /** Stores the owner as a string, so that unrelated updates compare equal. */
-const storeFactory = createFactStoreFactory('metadata', ({ object }) => {
+const storeFactory = defineSummaryStore('metadata', ({ object }) => {
   const owner = object && mainOwner(object)
   return owner?.isController ? `${owner.kind.group}/${owner.kind.kind}/${owner.name}` : null
 })
@@ -28,7 +28,7 @@ type OwnerIndexOptions = Omit<KindWatchOptions, 'onChange'> &
 /** Finds top-level owners. An object whose kind cannot be listed is its own owner. */
 export class OwnerIndex {
   readonly #options: OwnerIndexOptions
-  readonly #kinds = new Map<string, KindWatch<string>>()
+  readonly #kindWatches = new Map<string, KindWatch<string>>()
   readonly #loaded = Promise.withResolvers<void>()
   #isClosed = false
 
@@ -40,17 +40,17 @@ export class OwnerIndex {
   async load(objects: readonly AuditedObject[], namespace?: string): Promise<void> {
     const inScope = objects.filter(object => (namespace ?? object.namespace) === object.namespace)
     if (this.#isClosed || !inScope.some(isOwnedKind)) return
-    if (this.#kinds.size > 0) return this.#loaded.promise
+    if (this.#kindWatches.size > 0) return this.#loaded.promise
     const onChange = (): void => {
-      const isLoading = this.#kinds
+      const isLoading = this.#kindWatches
         .values()
         .some(kind => kind.source().state === 'loading' || kind.isFallbackLoading)
-      if (!isLoading && this.#kinds.size === ownedKinds.size) this.#loaded.resolve()
+      if (!isLoading && this.#kindWatches.size === ownedKinds.size) this.#loaded.resolve()
       this.#options.onChange?.()
     }
-    const query = { stores: storeFactory, ...(namespace && { namespace }) }
+    const query = { storeFactory, ...(namespace && { namespace }) }
     for (const [kind, group] of ownedKinds)
-      this.#kinds.set(kind, new KindWatch({ ...this.#options, onChange }, { ...query, group, kind }))
+      this.#kindWatches.set(kind, new KindWatch({ ...this.#options, onChange }, { ...query, group, kind }))
     onChange()
     const timer = this.#options.clock.after(loadTimeoutMs, this.#loaded.resolve)
     await this.#loaded.promise
@@ -71,14 +71,14 @@ export class OwnerIndex {
   close(): void {
     this.#isClosed = true
     this.#loaded.resolve()
-    for (const kind of this.#kinds.values()) kind.close()
+    for (const kind of this.#kindWatches.values()) kind.close()
   }
 
   #controllerOf(object: AuditedObject): AuditedObject {
     if (!isOwnedKind(object)) return object
     const key = `${object.namespace}/${object.name}`
-    const store = this.#kinds.get(object.kind)?.stores.find(({ facts }) => facts.has(key))
-    const [group = '', kind = '', name = ''] = store?.facts.get(key)?.split('/') ?? []
+    const store = this.#kindWatches.get(object.kind)?.stores.find(({ summaries }) => summaries.has(key))
+    const [group = '', kind = '', name = ''] = store?.summaries.get(key)?.split('/') ?? []
     const info = store && this.#options.api.findKind(group, kind)
     // Ignore Nodes, which own static Pods, and owners that could form a cycle.
     if (!info?.namespaced || kind === 'Pod' || (object.kind !== 'Pod' && ownedKinds.get(kind) === group))

@@ -61,7 +61,7 @@ function fakeSnapshot(...objects: readonly KubeObject[]): Sources {
   }
 }
 
-const hook = (created = timestamp) =>
+const webhookConfig = (created = timestamp) =>
   object(
     'ValidatingWebhookConfiguration',
     'guard',
@@ -71,7 +71,9 @@ const hook = (created = timestamp) =>
         {
           name: 'guard.example.org',
           clientConfig: { service: { namespace: 'guard', name: 'guard' } },
-          rules: [{ operations: ['*'], apiGroups: ['example.org'], apiVersions: ['v1'], resources: ['widgets'] }],
+          rules: [
+            { operations: ['*'], apiGroups: ['example.org'], apiVersions: ['v1'], resources: ['widgets'] },
+          ],
           sideEffects: 'None',
           admissionReviewVersions: ['v1'],
         },
@@ -95,18 +97,22 @@ const kubeSystem = object('Namespace', 'kube-system')
 
 describe('missing webhook Service', () => {
   test.each([
-    ['has no Services', [hook()], 'info unchecked'],
-    ['has only manifests', [hook(), object('Service', 'other', 'guard', {}, '')], 'info unchecked'],
+    ['has no Services', [webhookConfig()], 'info unchecked'],
+    ['has only manifests', [webhookConfig(), object('Service', 'other', 'guard', {}, '')], 'info unchecked'],
     [
       'mixes manifests with exported objects',
-      [hook(), object('Service', 'a', 'guard'), object('Service', 'b', 'guard', {}, '')],
+      [webhookConfig(), object('Service', 'a', 'guard'), object('Service', 'b', 'guard', {}, '')],
       'info unchecked',
     ],
-    ['has only other namespaces', [hook(), object('Service', 'a', 'shop')], 'info unchecked'],
-    ['has the Services of the namespace', [hook(), object('Service', 'a', 'guard')], 'high service-missing'],
+    ['has only other namespaces', [webhookConfig(), object('Service', 'a', 'shop')], 'info unchecked'],
+    [
+      'has the Services of the namespace',
+      [webhookConfig(), object('Service', 'a', 'guard')],
+      'high service-missing',
+    ],
     [
       'has a full namespace list without this namespace',
-      [hook(), object('Service', 'a', 'shop'), kubeSystem],
+      [webhookConfig(), object('Service', 'a', 'shop'), kubeSystem],
       'high service-missing',
     ],
   ])('has the right severity when the snapshot %s', (_case, objects, expected) => {
@@ -115,7 +121,7 @@ describe('missing webhook Service', () => {
 })
 
 it('never reports a kind as not served in a snapshot', () => {
-  const { codes, reach } = readWebhook(hook())
+  const { codes, reach } = readWebhook(webhookConfig())
   expect(codes.filter(code => code.endsWith('notServed'))).toEqual([])
   expect(reach.currentSummary).toBe('namespaces not in snapshot and cluster-scoped objects')
 })
@@ -124,7 +130,7 @@ test.each([
   [timestamp, 'high ca-bundle-missing'],
   ['', 'info unchecked'],
 ])('reports a missing CA bundle only on exported objects (creationTimestamp %j)', (created, expected) => {
-  expect(readWebhook(hook(created)).codes).toContain(expected)
+  expect(readWebhook(webhookConfig(created)).codes).toContain(expected)
 })
 
 it('omits inferred namespaces', () => {
@@ -178,7 +184,7 @@ test.each([
 })
 
 it('marks absent kinds as not in the snapshot', () => {
-  const { sources } = readWebhooks(toSnapshotSources(fakeSnapshot(hook())), () => ({}) as never)
+  const { sources } = readWebhooks(toSnapshotSources(fakeSnapshot(webhookConfig())), () => ({}) as never)
   const absentKinds = sources.filter(({ error }) => isNotInSnapshot(error)).map(({ kind }) => kind)
   expect(absentKinds).toEqual(['MutatingWebhookConfiguration', 'Namespace'])
 })

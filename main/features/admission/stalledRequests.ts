@@ -3,7 +3,7 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { OpenState, StalledRequest, StalledTrace, TraceQuery } from '#shared/ipc/index.ts'
+import type { StalledRequest, StalledTrace, StreamSource, TraceQuery } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Traces } from './trace/handlers.ts'
@@ -25,7 +25,7 @@ export function traceStalledRequest(
   api: ApiClient,
   request: StalledRequest,
   notify: () => void,
-): OpenState<never, StalledTrace> {
+): StreamSource<never, StalledTrace> {
   const abortController = new AbortController()
   let stream: ReturnType<Traces['watch']> | undefined
   let failure: unknown

@@ -32,7 +32,7 @@ export class DriftRun extends ComparisonRun<Drift> {
 
   constructor(deps: DriftDependencies, request: DriftRequest, notify: () => void) {
     const counts = { same: 0, different: 0, missing: 0, refused: 0, unread: 0 }
-    super({ id: randomUUID(), phase: 'reading', files: 0, counts, rows: [] }, notify)
+    super({ id: randomUUID(), phase: 'reading', fileCount: 0, counts, rows: [] }, notify)
     this.#deps = deps
     this.#request = request
   }
@@ -42,23 +42,23 @@ export class DriftRun extends ComparisonRun<Drift> {
     const { signal } = this
     const root = expandHome(path, this.#deps.home)
     const files = await readManifests([root], { signal })
-    this.publish({ phase: 'comparing', files: files.length })
+    this.publish({ phase: 'comparing', fileCount: files.length })
     // Force conflicts, because field ownership is irrelevant to whether a value differs.
     const method = { type: 'apply', manager: 'gatehouse', force: true } as const
-    const planned = await this.#deps.writes.planFiles(
+    const plan = await this.#deps.writes.planFiles(
       files.map(manifest => ({ ...manifest, file: relative(root, manifest.file) || basename(root) })),
       { context, namespace, method, fieldValidation: 'Warn' },
       signal,
     )
-    this.#steps = planned.steps
-    this.publish({ phase: 'done', ...this.#buildRows(planned) })
+    this.#steps = plan.steps
+    this.publish({ phase: 'done', ...this.#buildRows(plan) })
   }
 
   getIgnoreRules({ ref }: Pick<DriftRow, 'ref'>): IgnoreOptions {
     return getIgnoreOptions(this.#request.rules, ref === null ? '' : kindKey(ref.resource))
   }
 
-  objects(index: number): { readonly live: KubeObject | null; readonly result: KubeObject | null } {
+  getObjects(index: number): { readonly live: KubeObject | null; readonly result: KubeObject | null } {
     const step = this.#steps[index]
     return { live: step?.live ?? null, result: step?.result ?? null }
   }

@@ -35,7 +35,7 @@ function csvCells({ file, line, kind, ref, state, changes, fields, message }: Dr
 /** A row that cannot be diffed becomes a comment, since an empty patch would imply no differences. */
 function formatPatch(run: DriftRun, row: DriftRow): string {
   const { index, title, file, state, message } = row
-  const { live, result } = run.objects(index)
+  const { live, result } = run.getObjects(index)
   if (result === null)
     return `# ${formatFileError({ ...row, message: `${title}: ${message || state}` }).replace(/\s+/g, ' ')}\n`
   const [before = '', after = ''] = [live, result].map(side =>

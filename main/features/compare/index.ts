@@ -18,11 +18,11 @@ export interface CompareDependencies extends DriftDependencies {
   readonly contexts: OpenContexts
   readonly maskSecret: (object: KubeObject) => KubeObject
   /** Called with errors that are not an `AppError`. */
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 export function createCompareHandlers(deps: CompareDependencies): HandlersOf<'compare'> {
-  const { contexts, maskSecret, onBug } = deps
+  const { contexts, maskSecret, onInternalError } = deps
   const drifts = new Map<string, DriftRun>()
   const getDrift = (id: string): DriftRun => {
     const run = drifts.get(id)
@@ -32,7 +32,7 @@ export function createCompareHandlers(deps: CompareDependencies): HandlersOf<'co
   return {
     'compare.kind': (request, notify) => {
       const run = new KindRun(contexts, request, notify)
-      run.start().catch(onBug)
+      run.start().catch(onInternalError)
       return { take: () => run.take(), update: () => undefined, close: () => run.close() }
     },
     'compare.maskSecret': async ({ secret }) => {
@@ -45,7 +45,7 @@ export function createCompareHandlers(deps: CompareDependencies): HandlersOf<'co
     'compare.drift': (request, notify) => {
       const run = new DriftRun(deps, request, notify)
       drifts.set(run.state.id, run)
-      run.start().catch(onBug)
+      run.start().catch(onInternalError)
       return {
         take: () => run.take(),
         update: () => undefined,
@@ -55,7 +55,7 @@ export function createCompareHandlers(deps: CompareDependencies): HandlersOf<'co
         },
       }
     },
-    'compare.driftRow': async ({ id, index }) => getDrift(id).objects(index),
+    'compare.driftRow': async ({ id, index }) => getDrift(id).getObjects(index),
     'compare.exportDrift': async ({ id, format }) => ({ text: exportDrift(getDrift(id), format).text }),
     'compare.saveDrift': async ({ id, format, folder }) => {
       const { name, text } = exportDrift(getDrift(id), format)

@@ -4,10 +4,10 @@ import { KindRun } from './kind.ts'
 
 it('stops listing once the size limit is exceeded', async () => {
   const data = 'x'.repeat(1_000_000)
-  let pages = 0
+  let pageCount = 0
   const list = async () => ({
-    items: [{ metadata: { name: `o${pages++}` }, data }],
-    continue: pages < 300 ? 'more' : '',
+    items: [{ metadata: { name: `o${pageCount++}` }, data }],
+    continue: pageCount < 300 ? 'more' : '',
   })
   const contexts = { get: () => ({ list, find: () => null }) } as unknown as OpenContexts
   const resource = { group: '', version: 'v1', resource: 'configmaps' }
@@ -19,5 +19,5 @@ it('stops listing once the size limit is exceeded', async () => {
   )
   await run.start()
   expect(run.take()).toMatchObject({ phase: 'failed', error: { reason: 'TooMany' } })
-  expect(pages).toBeLessThan(140)
+  expect(pageCount).toBeLessThan(140)
 })

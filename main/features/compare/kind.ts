@@ -27,7 +27,7 @@ export class KindRun extends ComparisonRun<KindComparison> {
 
   constructor(contexts: OpenContexts, request: CompareRequest, notify: () => void) {
     const counts = { same: 0, different: 0, onlyBefore: 0, onlyAfter: 0 }
-    super({ phase: 'reading', read: { before: 0, after: 0 }, counts, rows: [] }, notify)
+    super({ phase: 'reading', loadedCounts: { before: 0, after: 0 }, counts, rows: [] }, notify)
     this.#contexts = contexts
     this.#request = request
   }
@@ -78,7 +78,7 @@ export class KindRun extends ComparisonRun<KindComparison> {
           `The comparison exceeds the limit of ${maxObjects.toLocaleString('en')} objects or ${maxBytes / 1e6} MB. Select fewer namespaces.`,
           'TooMany',
         )
-      this.publish({ read: { ...this.state.read, [side]: objects.size } })
+      this.publish({ loadedCounts: { ...this.state.loadedCounts, [side]: objects.size } })
       continueToken = page.continue
     } while (continueToken !== '')
   }

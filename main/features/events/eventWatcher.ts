@@ -1,6 +1,6 @@
 import { KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
 import type { OverviewSource } from '#shared/ipc/index.ts'
-import { type EventSummary, eventStores } from './record.ts'
+import { type EventSummary, eventStoreFactory } from './record.ts'
 
 interface Scope {
   /** Empty for all namespaces. */
@@ -38,16 +38,16 @@ export class EventWatcher {
     return fallback?.state === 'live' && (core.state !== 'live' || this.#core.total === 0) ? fallback : core
   }
 
-  get facts(): readonly EventSummary[] {
-    const core = this.#core.facts
+  get summaries(): readonly EventSummary[] {
+    const core = this.#core.summaries
     if (this.#fallback === null) return core
     const coreIds = new Set(core.map(({ id }) => id))
-    return [...core, ...this.#fallback.facts.filter(({ id }) => !coreIds.has(id))]
+    return [...core, ...this.#fallback.summaries.filter(({ id }) => !coreIds.has(id))]
   }
 
   /** The number of events dropped because of the size limit. */
   get omitted(): number {
-    return this.#core.stores.reduce((sum, store) => sum + store.omitted, 0)
+    return this.#core.stores.reduce((sum, store) => sum + store.omittedCount, 0)
   }
 
   close(): void {
@@ -55,14 +55,14 @@ export class EventWatcher {
     this.#fallback?.close()
   }
 
-  #watch(group: string, field: string): KindWatch<EventSummary> {
+  #watch(group: string, uidField: string): KindWatch<EventSummary> {
     const { namespace, uid } = this.#scope
     return new KindWatch(this.#options, {
       group,
       kind: 'Event',
-      stores: eventStores,
+      storeFactory: eventStoreFactory,
       ...(namespace === '' ? {} : { namespace }),
-      ...(uid === '' ? {} : { fieldSelector: `${field}=${uid}` }),
+      ...(uid === '' ? {} : { fieldSelector: `${uidField}=${uid}` }),
     })
   }
 

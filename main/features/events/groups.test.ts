@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { filterGroups, groupEvents } from './groups.ts'
 import { normalizeMessage } from './normalizeMessage.ts'
-import { type EventSummary, eventStores } from './record.ts'
+import { type EventSummary, eventStoreFactory } from './record.ts'
 
 const api = { findKind: () => null } as unknown as ApiClient
 const noFilter = { types: [], reasons: [], kinds: [], namespaces: [], text: '' }
 
-const store = eventStores.create(api, {
+const store = eventStoreFactory.create(api, {
   resource: { group: '', version: 'v1', resource: 'events' },
   namespace: '',
   labelSelector: '',
@@ -15,7 +15,7 @@ const store = eventStores.create(api, {
 })
 let lastId = 0
 
-function read(object: object): EventSummary {
+function parseEvent(object: object): EventSummary {
   const name = `e${++lastId}`
   store.put({
     ...{
@@ -29,7 +29,7 @@ function read(object: object): EventSummary {
     },
     object: object as never,
   })
-  const event = store.facts.get(`shop/${name}`)
+  const event = store.summaries.get(`shop/${name}`)
   if (event === undefined) throw new Error('the event was not stored')
   return event
 }
@@ -38,7 +38,7 @@ const subject = { kind: 'Pod', apiVersion: 'v1', namespace: 'shop', name: 'web-1
 const timestamp = (seconds: number) => new Date(seconds * 1000).toISOString()
 
 test('parses v1 and events.k8s.io events identically', () => {
-  const coreEvent = read({
+  const coreEvent = parseEvent({
     involvedObject: subject,
     type: 'Warning',
     reason: 'BackOff',
@@ -48,7 +48,7 @@ test('parses v1 and events.k8s.io events identically', () => {
     lastTimestamp: timestamp(20),
     count: 3,
   })
-  const eventsApiEvent = read({
+  const eventsApiEvent = parseEvent({
     regarding: subject,
     type: 'Warning',
     reason: 'BackOff',
@@ -62,8 +62,8 @@ test('parses v1 and events.k8s.io events identically', () => {
 })
 
 test('defaults the times and count of a malformed event', () => {
-  expect(read({})).toMatchObject({ count: 1, firstSeen: 5000, lastSeen: 5000, reason: '', message: '' })
-  expect(read({ count: 'x', lastTimestamp: 7, involvedObject: [] })).toMatchObject({
+  expect(parseEvent({})).toMatchObject({ count: 1, firstSeen: 5000, lastSeen: 5000, reason: '', message: '' })
+  expect(parseEvent({ count: 'x', lastTimestamp: 7, involvedObject: [] })).toMatchObject({
     count: 1,
     lastSeen: 5000,
   })
@@ -84,7 +84,13 @@ test('distinguishes different messages', () => {
 
 test('groups similar events, sorts them newest first and filters them', () => {
   const event = (overrides: object) =>
-    read({ involvedObject: subject, type: 'Warning', reason: 'Unhealthy', message: 'failed 1', ...overrides })
+    parseEvent({
+      involvedObject: subject,
+      type: 'Warning',
+      reason: 'Unhealthy',
+      message: 'failed 1',
+      ...overrides,
+    })
   const records = [
     event({ count: 4, firstTimestamp: timestamp(1), lastTimestamp: timestamp(30) }),
     event({ count: 2, firstTimestamp: timestamp(3), lastTimestamp: timestamp(40), message: 'failed 2' }),
@@ -92,9 +98,10 @@ test('groups similar events, sorts them newest first and filters them', () => {
   ]
   const all = filterGroups(groupEvents(records), noFilter, api)
   expect(
-    all.groups.map(({ reason, count, events, firstSeen, lastSeen }) => [
-      reason, count,
-      events,
+    all.groups.map(({ reason, count, eventCount, firstSeen, lastSeen }) => [
+      reason,
+      count,
+      eventCount,
       firstSeen,
       lastSeen,
     ]),
@@ -103,15 +110,13 @@ test('groups similar events, sorts them newest first and filters them', () => {
     ['Unhealthy', 6, 2, 1000, 40_000],
   ])
   expect(all.types).toEqual([
-    { value: 'Normal', groups: 1 },
-    { value: 'Warning', groups: 1 },
+    { value: 'Normal', groupCount: 1 },
+    { value: 'Warning', groupCount: 1 },
   ])
-  expect(filterGroups(groupEvents(records), { ...noFilter, types: ['Warning'] }, api).matching).toBe(1)
-  expect(filterGroups(groupEvents(records), { ...noFilter, text: 'WEB failed' }, api).matching).toBe(2)
-  expect(filterGroups(groupEvents(records), { ...noFilter, text: 'nonexistent' }, api)).toMatchObject(
-    {
-      matching: 0,
-      total: 2,
-    },
-  )
+  expect(filterGroups(groupEvents(records), { ...noFilter, types: ['Warning'] }, api).matchCount).toBe(1)
+  expect(filterGroups(groupEvents(records), { ...noFilter, text: 'WEB failed' }, api).matchCount).toBe(2)
+  expect(filterGroups(groupEvents(records), { ...noFilter, text: 'nonexistent' }, api)).toMatchObject({
+    matchCount: 0,
+    total: 2,
+  })
 })

@@ -16,9 +16,9 @@ const maxFacets = 100
 interface Group {
   readonly key: string
   newest: EventSummary
-  events: number
+  eventCount: number
   count: number // The sum of the events' own counts.
-  first: number
+  firstSeen: number
 }
 
 /** Caches the group key of each event. */
@@ -40,12 +40,12 @@ export function groupEvents(events: readonly EventSummary[]): readonly Group[] {
     const key = groupKey(event)
     const group = groups.get(key)
     if (group === undefined) {
-      groups.set(key, { key, newest: event, events: 1, count: event.count, first: event.firstSeen })
+      groups.set(key, { key, newest: event, eventCount: 1, count: event.count, firstSeen: event.firstSeen })
       continue
     }
-    group.events++
+    group.eventCount++
     group.count += event.count
-    group.first = Math.min(group.first, event.firstSeen)
+    group.firstSeen = Math.min(group.firstSeen, event.firstSeen)
     if (event.lastSeen > group.newest.lastSeen) group.newest = event
   }
   return [...groups.values()]
@@ -56,7 +56,7 @@ export function filterGroups(
   groups: readonly Group[],
   filter: EventFilter,
   api: ApiClient,
-): Omit<EventGroups, 'source' | 'events' | 'omitted'> {
+): Omit<EventGroups, 'source' | 'eventCount' | 'omitted'> {
   const words = splitFilterTerms(filter.text)
   const allows = (values: readonly string[], value: string): boolean =>
     values.length === 0 || values.includes(value)
@@ -71,7 +71,7 @@ export function filterGroups(
   const sorted = matching.sort((a, b) => b.newest.lastSeen - a.newest.lastSeen || (a.key < b.key ? -1 : 1))
   return {
     groups: sorted.slice(0, maxEventGroups).map(group => toEventGroup(group, api)),
-    matching: matching.length,
+    matchCount: matching.length,
     total: groups.length,
     types: countFacets(groups, 'type'),
     reasons: countFacets(groups, 'reason'),
@@ -95,17 +95,17 @@ function countFacets(
   const counts = new Map<string, number>()
   for (const { newest } of groups) counts.set(newest[field], (counts.get(newest[field]) ?? 0) + 1)
   return [...counts]
-    .map(([value, count]) => ({ value, groups: count }))
-    .sort((a, b) => b.groups - a.groups || (a.value < b.value ? -1 : 1))
+    .map(([value, count]) => ({ value, groupCount: count }))
+    .sort((a, b) => b.groupCount - a.groupCount || (a.value < b.value ? -1 : 1))
     .slice(0, maxFacets)
 }
 
-function toEventGroup({ key, newest, events, count, first }: Group, api: ApiClient): EventGroup {
+function toEventGroup({ key, newest, eventCount, count, firstSeen }: Group, api: ApiClient): EventGroup {
   const { type, reason, kind, namespace, name, message, source, lastSeen } = newest
   return {
     id: key,
     ...{ type, reason, kind, namespace, name, message, source },
-    ...{ events, count, firstSeen: first, lastSeen, subject: subjectOf(newest, api) },
+    ...{ eventCount, count, firstSeen, lastSeen, subject: subjectOf(newest, api) },
   }
 }
 

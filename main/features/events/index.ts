@@ -19,9 +19,9 @@ export function createEventHandlers({ contexts, watches, clock }: ViewDependenci
       const events = view.register(new EventWatcher(view, { namespace: '', uid: '' }))
       let filter = initialFilter
       const compute = (): EventGroups => {
-        const { facts, omitted } = events
-        const result = filterGroups(groupEvents(facts), filter, view.api)
-        return { source: events.source(), events: facts.length, omitted, ...result }
+        const { summaries, omitted } = events
+        const result = filterGroups(groupEvents(summaries), filter, view.api)
+        return { source: events.source(), eventCount: summaries.length, omitted, ...result }
       }
       return view.start(compute, next => {
         filter = next
@@ -31,7 +31,7 @@ export function createEventHandlers({ contexts, watches, clock }: ViewDependenci
       const view = createView(context, notify)
       const events = view.register(new EventWatcher(view, scope))
       return view.start(() => {
-        const sorted = events.facts.toSorted((a, b) => b.lastSeen - a.lastSeen || (a.id < b.id ? -1 : 1))
+        const sorted = events.summaries.toSorted((a, b) => b.lastSeen - a.lastSeen || (a.id < b.id ? -1 : 1))
         return {
           source: events.source(),
           events: sorted.slice(0, maxObjectEvents).map(toRecord),

@@ -1,4 +1,4 @@
-import { createFactStoreFactory } from '#main/cluster/live/index.ts'
+import { defineSummaryStore } from '#main/cluster/live/index.ts'
 import type { ReceivedItem } from '#main/cluster/watch/index.ts'
 import type { EventRecord } from '#shared/ipc/index.ts'
 import { at, numberAt, textAt } from '#shared/kube/index.ts'
@@ -32,7 +32,7 @@ function readEvent({ object, namespace, name, uid, created }: ReceivedItem): Eve
     ['deprecatedLastTimestamp'],
     ['eventTime'],
   )
-  const last = lastTimes.length === 0 ? created : Math.max(...lastTimes)
+  const lastSeen = lastTimes.length === 0 ? created : Math.max(...lastTimes)
   return {
     id: uid === '' ? `${namespace}/${name}` : uid,
     type: truncate(textAt(object, 'type'), 64),
@@ -41,8 +41,8 @@ function readEvent({ object, namespace, name, uid, created }: ReceivedItem): Eve
     source: sourceOf(object),
     fieldPath: truncate(textAt(subject, 'fieldPath'), 200),
     count: countOf(object),
-    firstSeen: Math.min(last, firstTimes.length === 0 ? created || last : Math.min(...firstTimes)),
-    lastSeen: last,
+    firstSeen: Math.min(lastSeen, firstTimes.length === 0 ? created || lastSeen : Math.min(...firstTimes)),
+    lastSeen,
     kind: textAt(subject, 'kind'),
     apiVersion: textAt(subject, 'apiVersion'),
     namespace: textAt(subject, 'namespace'),
@@ -69,4 +69,4 @@ function countOf(event: unknown): number {
   return counts.find(count => count !== null && count > 0) ?? 1
 }
 
-export const eventStores = createFactStoreFactory('objects', readEvent, maxEvents)
+export const eventStoreFactory = defineSummaryStore('objects', readEvent, maxEvents)

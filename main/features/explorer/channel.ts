@@ -1,7 +1,7 @@
 import type { ChannelSocket, ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { ChannelFrame, OpenState } from '#shared/ipc/index.ts'
+import type { ChannelFrame, StreamSource } from '#shared/ipc/index.ts'
 import { formatHex } from '#shared/text/index.ts'
 import type { BuiltRequest } from './request.ts'
 
@@ -18,11 +18,11 @@ const remoteChannels = ['stdin', 'stdout', 'stderr', 'status', 'resize']
 export interface ChannelOptions {
   readonly clock: Clock
   readonly notify: () => void
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 /** Streams the messages of a WebSocket connection to a Pod, labeled by channel. */
-export class OpenChannel implements OpenState<{ readonly input: string }, ChannelFrame> {
+export class OpenChannel implements StreamSource<{ readonly input: string }, ChannelFrame> {
   readonly #request: BuiltRequest
   readonly #options: ChannelOptions
   readonly #abortController = new AbortController()
@@ -30,9 +30,9 @@ export class OpenChannel implements OpenState<{ readonly input: string }, Channe
   #socket: ChannelSocket | null = null
   #phase: ChannelFrame['phase'] = 'connecting'
   #buffer: Message[] = []
-  #total = 0
-  #skipped = 0
-  #code: number | undefined
+  #totalCount = 0
+  #skippedCount = 0
+  #closeCode: number | undefined
   #error: ChannelFrame['error']
   #isChanged = true
 
@@ -41,7 +41,7 @@ export class OpenChannel implements OpenState<{ readonly input: string }, Channe
     this.#options = options
     this.#isForward = request.operation.subresource === 'portforward'
     queueMicrotask(options.notify)
-    this.#run(session).catch(options.onBug)
+    this.#run(session).catch(options.onInternalError)
   }
 
   take(): ChannelFrame | undefined {
@@ -51,8 +51,8 @@ export class OpenChannel implements OpenState<{ readonly input: string }, Channe
     this.#buffer = []
     return {
       ...{ phase: this.#phase, protocol: this.#socket?.protocol ?? '' },
-      ...{ messages, total: this.#total, skipped: this.#skipped },
-      ...(this.#code === undefined ? {} : { code: this.#code }),
+      ...{ messages, total: this.#totalCount, skipped: this.#skippedCount },
+      ...(this.#closeCode === undefined ? {} : { code: this.#closeCode }),
       ...(this.#error === undefined ? {} : { error: this.#error }),
     }
   }
@@ -83,10 +83,10 @@ export class OpenChannel implements OpenState<{ readonly input: string }, Channe
       this.#socket = socket
       this.#setPhase('open')
       for await (const message of socket.messages) this.#add(Buffer.from(message))
-      const end = await socket.closed
-      this.#code = end.code
-      this.#error = end.error
-      this.#setPhase(end.error === undefined ? 'ended' : 'failed')
+      const closeResult = await socket.closed
+      this.#closeCode = closeResult.code
+      this.#error = closeResult.error
+      this.#setPhase(closeResult.error === undefined ? 'ended' : 'failed')
     } catch (error) {
       if (this.#abortController.signal.aborted) return
       if (!isAppError(error)) throw error
@@ -104,7 +104,7 @@ export class OpenChannel implements OpenState<{ readonly input: string }, Channe
     if (message.byteLength === 0) return
     const content = message.subarray(1)
     this.#buffer.push({
-      seq: this.#total++,
+      seq: this.#totalCount++,
       at: this.#options.clock.now(),
       channel: this.#channelName(message[0] ?? 0),
       bytes: content.byteLength,
@@ -112,7 +112,7 @@ export class OpenChannel implements OpenState<{ readonly input: string }, Channe
     })
     if (this.#buffer.length > maxBufferedMessages) {
       this.#buffer.shift()
-      this.#skipped++
+      this.#skippedCount++
     }
     this.#notifyChanged()
   }

@@ -26,7 +26,7 @@ export class ApiDocuments {
   #failures: readonly Failure[] = []
   #operations: ReadonlyMap<string, ApiOperation> = new Map()
   #listedPaths: readonly string[] = []
-  #pending = 1
+  #pendingCount = 1
   #loading: Promise<void> | null = null
   #isOutdated = false
 
@@ -44,7 +44,7 @@ export class ApiDocuments {
   async operation(id: string): Promise<ApiOperation> {
     // A deep link can request an operation before the first discovery has finished.
     if (this.#api.discovery.get().readAt === 0) await this.#api.refreshDiscovery()
-    if (!this.#operations.has(id) || this.#pending > 0) await this.#loading
+    if (!this.#operations.has(id) || this.#pendingCount > 0) await this.#loading
     const operation = this.#operations.get(id)
     if (operation !== undefined) return operation
     throw new AppError({
@@ -90,21 +90,21 @@ export class ApiDocuments {
       this.#fetchJson('/').catch(() => undefined),
     ])
     this.#listedPaths = listOf(fieldsOf(rootDocument).paths).filter(path => typeof path === 'string')
-    const served = Object.entries(fieldsOf(fieldsOf(index).paths)).map(
+    const documentUrls = Object.entries(fieldsOf(fieldsOf(index).paths)).map(
       ([name, entry]) => [name, stringOf(fieldsOf(entry).serverRelativeURL)] as const,
     )
     for (const name of this.#documents.keys()) {
-      if (!served.some(([servedName]) => servedName === name)) this.#documents.delete(name)
+      if (!documentUrls.some(([servedName]) => servedName === name)) this.#documents.delete(name)
     }
-    const queue = served.filter(([name, url]) => url !== '' && this.#documents.get(name)?.url !== url)
-    this.#pending = queue.length
+    const queue = documentUrls.filter(([name, url]) => url !== '' && this.#documents.get(name)?.url !== url)
+    this.#pendingCount = queue.length
     await mapConcurrent(queue, maxConcurrency, async ([name, url]) => {
       if (this.#abortController.signal.aborted) return
       await this.#readDocument(name, url).catch(error => recordFailure(name, error))
-      if (--this.#pending % 8 === 0) this.#rebuildCatalog()
+      if (--this.#pendingCount % 8 === 0) this.#rebuildCatalog()
     })
     this.#failures = failures
-    this.#pending = 0
+    this.#pendingCount = 0
     this.#rebuildCatalog()
   }
 
@@ -145,7 +145,7 @@ export class ApiDocuments {
     this.#catalog.set({
       operations: operations.map(toSummary),
       failures: this.#failures,
-      pending: this.#pending,
+      pending: this.#pendingCount,
     })
   }
 }

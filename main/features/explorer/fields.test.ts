@@ -37,7 +37,10 @@ const createSchema = (extraFields: Record<string, unknown> = {}): KindSchema => 
         ...extraFields,
       },
     },
-    'x.Part': { type: 'object', properties: { name: { type: 'string', description: 'Identifies the item.' } } },
+    'x.Part': {
+      type: 'object',
+      properties: { name: { type: 'string', description: 'Identifies the item.' } },
+    },
   },
 })
 

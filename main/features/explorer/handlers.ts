@@ -3,7 +3,7 @@ import { perSession } from '#main/cluster/live/index.ts'
 import type { Writes } from '#main/features/writes/types.ts'
 import { type Clock, observeState } from '#shared/async/index.ts'
 import { ignoreErrors } from '#shared/errors/index.ts'
-import type { ApiCall, HandlersOf, OpenState } from '#shared/ipc/index.ts'
+import type { ApiCall, HandlersOf, StreamSource } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { OpenChannel } from './channel.ts'
 import { toCurlCommand, toKubectlCommand } from './commands.ts'
@@ -22,7 +22,7 @@ export interface ExplorerDependencies {
   readonly writes: Pick<Writes, 'plan'>
   readonly contextName: (context: ContextId) => string
   readonly maskSecret: Mask
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 /** IPC handlers for browsing and calling API operations, and for browsing schemas. */
@@ -57,16 +57,16 @@ export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'
     },
     'explorer.stream': (call, notify) => {
       const { session } = deps.contexts.get(call.context)
-      const { clock, maskSecret: mask, onBug } = deps
-      const options = { clock, mask, onBug, notify, reveal: call.reveal }
+      const { clock, maskSecret: mask, onInternalError } = deps
+      const options = { clock, mask, onInternalError, notify, reveal: call.reveal }
       return deferStream(buildValid(call), request => new ResponseStream(session, request, options), notify)
     },
     'explorer.channel': (call, notify) => {
       const { session } = deps.contexts.get(call.context)
-      const { clock, onBug } = deps
+      const { clock, onInternalError } = deps
       return deferStream(
         buildValid(call),
-        request => new OpenChannel(session, request, { clock, onBug, notify }),
+        request => new OpenChannel(session, request, { clock, onInternalError, notify }),
         notify,
       )
     },
@@ -123,10 +123,10 @@ function tryLoadSchema(api: ApiClient, group: string, version: string, kind: str
 /** Opens a stream once `request` resolves. It emits nothing until then, and throws if `request` rejects. */
 function deferStream<Request, Update, Value>(
   request: Promise<Request>,
-  open: (request: Request) => OpenState<Update, Value>,
+  open: (request: Request) => StreamSource<Update, Value>,
   notify: () => void,
-): OpenState<Update, Value> {
-  let state: OpenState<Update, Value> | null = null
+): StreamSource<Update, Value> {
+  let state: StreamSource<Update, Value> | null = null
   let failure: { readonly error: unknown } | null = null
   let isClosed = false
   request.then(

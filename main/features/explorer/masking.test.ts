@@ -16,13 +16,13 @@ const maskSecret = (object: KubeObject): KubeObject => {
   }
 }
 
-const value = Buffer.from('hidden-value').toString('base64')
+const encodedValue = Buffer.from('hidden-value').toString('base64')
 const annotations = {
   'kubectl.kubernetes.io/last-applied-configuration': '{"stringData":{"a":"hidden-value"}}',
 }
 const item = {
   metadata: { name: 'a', annotations },
-  data: { password: value },
+  data: { password: encodedValue },
   stringData: { b: 'hidden-value' },
 }
 const secret = { apiVersion: 'v1', kind: 'Secret', ...item }
@@ -40,14 +40,14 @@ it.each([
 ])('masks Secret values in %s', (_name, response) => {
   const text = JSON.stringify(maskSecretsDeep(response, maskSecret, true))
   expect(text).not.toContain('hidden-value')
-  expect(text).not.toContain(value)
+  expect(text).not.toContain(encodedValue)
   expect(text).toContain('"a"')
 })
 
 it('masks only the Secrets in a mixed list', () => {
-  const other = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'c' }, data: { a: 'plain' } }
-  const list = { kind: 'List', items: [secret, other] }
+  const configMap = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'c' }, data: { a: 'plain' } }
+  const list = { kind: 'List', items: [secret, configMap] }
   const masked = maskSecretsDeep(list, maskSecret, false) as { readonly items: readonly unknown[] }
-  expect(JSON.stringify(masked)).not.toContain(value)
-  expect(masked.items[1]).toEqual(other)
+  expect(JSON.stringify(masked)).not.toContain(encodedValue)
+  expect(masked.items[1]).toEqual(configMap)
 })

@@ -50,16 +50,16 @@ function intern<T>(cache: Map<string, T>, value: T): T {
 function parseOperation(
   method: ApiMethod,
   path: string,
-  declared: Fields,
+  definition: Fields,
   pathParams: unknown,
   schemas: Fields,
 ): ApiOperation {
   const target = parsePathTemplate(path)
-  const action = actions[stringOf(declared['x-kubernetes-action'])] ?? 'read'
-  const kind = fieldsOf(declared['x-kubernetes-group-version-kind'])
-  const responseTypes = Object.keys(fieldsOf(fieldsOf(fieldsOf(declared.responses)['200']).content))
-  const documentation = stringOf(declared.description)
-  const parameters = readParameters(path, [declared.parameters, pathParams])
+  const action = actions[stringOf(definition['x-kubernetes-action'])] ?? 'read'
+  const kind = fieldsOf(definition['x-kubernetes-group-version-kind'])
+  const responseTypes = Object.keys(fieldsOf(fieldsOf(fieldsOf(definition.responses)['200']).content))
+  const documentation = stringOf(definition.description)
+  const parameters = readParameters(path, [definition.parameters, pathParams])
   // If the document declares no query parameters, add the standard ones that every server accepts.
   const hasQuery = parameters.some(parameter => parameter.in === 'query')
   return {
@@ -68,9 +68,9 @@ function parseOperation(
     ...target,
     kind: stringOf(kind.kind),
     parameters: hasQuery ? parameters : [...parameters, ...getStandardParameters(action)],
-    body: parseRequestBody(method, action, fieldsOf(declared.requestBody), schemas, responseTypes),
+    body: parseRequestBody(method, action, fieldsOf(definition.requestBody), schemas, responseTypes),
     accepts: getAcceptTypes(action, target.subresource, responseTypes),
-    isDeprecated: declared.deprecated === true || /\bdeprecated:/i.test(documentation),
+    isDeprecated: definition.deprecated === true || /\bdeprecated:/i.test(documentation),
   }
 }
 
@@ -95,19 +95,19 @@ export function parsePathTemplate(
 function parseRequestBody(
   method: ApiMethod,
   action: ApiAction,
-  declared: Fields,
+  definition: Fields,
   schemas: Fields,
   responseTypes: readonly string[],
 ): ApiOperation['body'] {
-  const content = fieldsOf(declared.content)
+  const content = fieldsOf(definition.content)
   const declaredTypes = Object.keys(content)
   const acceptsAnyType = declaredTypes.length === 0 || declaredTypes.includes('*/*')
   if (!takesBody(method) || (declaredTypes.length === 0 && action !== 'connect')) return null
   if (action === 'connect')
     return { contentTypes: ['text/plain', json], isRequired: false, group: '', version: '', kind: '' }
-  const [first = ''] = declaredTypes
+  const [firstType = ''] = declaredTypes
   const reference =
-    stringOf(fieldsOf(fieldsOf(content[first]).schema).$ref)
+    stringOf(fieldsOf(fieldsOf(content[firstType]).schema).$ref)
       .split('/')
       .at(-1) ?? ''
   const kinds = fieldsOf(schemas[reference])['x-kubernetes-group-version-kind']
@@ -121,7 +121,7 @@ function parseRequestBody(
         : acceptsAnyType
           ? getRequestTypes(responseTypes)
           : sortPatchTypes(declaredTypes),
-    isRequired: declared.required === true && method !== 'DELETE',
+    isRequired: definition.required === true && method !== 'DELETE',
     group: stringOf(kind.group),
     version: stringOf(kind.version),
     kind: stringOf(kind.kind) || (method === 'PATCH' ? '' : schemaName),
@@ -149,15 +149,15 @@ function getAcceptTypes(
   if (action === 'connect') return ['*/*']
   // The log endpoint rejects `Accept: text/plain`, but returns text for the wildcard type.
   if (subresource === 'log') return ['*/*']
-  const first = mediaTypes.includes(json) ? [json] : []
+  const jsonTypes = mediaTypes.includes(json) ? [json] : []
   const otherTypes = mediaTypes.filter(type => type !== json)
   if (subresource !== '' || !['get', 'list', 'watch'].includes(action))
-    return mediaTypes.length === 0 ? ['*/*'] : [...first, ...otherTypes]
+    return mediaTypes.length === 0 ? ['*/*'] : [...jsonTypes, ...otherTypes]
   const alternateTypes = [
     table,
     partialMediaType(action === 'list' ? 'PartialObjectMetadataList' : 'PartialObjectMetadata'),
   ]
-  return [...first, ...alternateTypes, ...otherTypes]
+  return [...jsonTypes, ...alternateTypes, ...otherTypes]
 }
 
 /** Media types for a resource that is known only from discovery. */

@@ -6,19 +6,23 @@ import { parseOperations } from './operations.ts'
 import { buildRequest, formatQuery } from './request.ts'
 import { ResponseStream } from './responseStream.ts'
 
-const query = (name: string, type = 'string') => ({ name, in: 'query', schema: { type } })
-const inPath = (name: string) => ({ name, in: 'path', required: true, schema: { type: 'string' } })
-const kind = (name: string) => ({
+const queryParam = (name: string, type = 'string') => ({ name, in: 'query', schema: { type } })
+const pathParam = (name: string) => ({ name, in: 'path', required: true, schema: { type: 'string' } })
+const gvkExtension = (name: string) => ({
   'x-kubernetes-group-version-kind': { group: 'apps', version: 'v1', kind: name },
 })
-const root = '/apis/apps/v1/namespaces/{namespace}/deployments'
-const pod = '/api/v1/namespaces/{namespace}/pods/{name}'
+const deployments = '/apis/apps/v1/namespaces/{namespace}/deployments'
+const podPath = '/api/v1/namespaces/{namespace}/pods/{name}'
 const document = {
   paths: {
-    [root]: {
+    [deployments]: {
       get: {
-        ...{ 'x-kubernetes-action': 'list', ...kind('Deployment') },
-        parameters: [query('limit', 'integer'), query('labelSelector'), query('watch', 'boolean')],
+        ...{ 'x-kubernetes-action': 'list', ...gvkExtension('Deployment') },
+        parameters: [
+          queryParam('limit', 'integer'),
+          queryParam('labelSelector'),
+          queryParam('watch', 'boolean'),
+        ],
         responses: {
           200: {
             content: { 'application/json': {}, 'application/json;stream=watch': {}, 'application/yaml': {} },
@@ -27,7 +31,7 @@ const document = {
       },
       post: {
         'x-kubernetes-action': 'post',
-        parameters: [query('dryRun'), query('fieldManager')],
+        parameters: [queryParam('dryRun'), queryParam('fieldManager')],
         requestBody: {
           content: { '*/*': { schema: { $ref: '#/components/schemas/x.Deployment' } } },
           required: true,
@@ -36,12 +40,12 @@ const document = {
           200: { content: { 'application/json': {}, 'application/vnd.kubernetes.protobuf': {} } },
         },
       },
-      parameters: [inPath('namespace'), query('pretty')],
+      parameters: [pathParam('namespace'), queryParam('pretty')],
     },
-    [`${root}/{name}`]: {
+    [`${deployments}/{name}`]: {
       patch: {
         'x-kubernetes-action': 'patch',
-        parameters: [query('force', 'boolean'), query('fieldManager')],
+        parameters: [queryParam('force', 'boolean'), queryParam('fieldManager')],
         requestBody: {
           content: {
             'application/json-patch+json': {},
@@ -53,22 +57,30 @@ const document = {
       },
       delete: {
         'x-kubernetes-action': 'delete',
-        parameters: [query('gracePeriodSeconds', 'integer'), query('dryRun')],
+        parameters: [queryParam('gracePeriodSeconds', 'integer'), queryParam('dryRun')],
         requestBody: { content: { '*/*': {} } },
       },
-      parameters: [inPath('namespace'), inPath('name')],
+      parameters: [pathParam('namespace'), pathParam('name')],
     },
-    [`${pod}/exec`]: {
-      get: { 'x-kubernetes-action': 'connect', parameters: [query('command'), query('stdout', 'boolean')] },
+    [`${podPath}/exec`]: {
+      get: {
+        'x-kubernetes-action': 'connect',
+        parameters: [queryParam('command'), queryParam('stdout', 'boolean')],
+      },
     },
-    [`${pod}/proxy`]: { get: { 'x-kubernetes-action': 'connect' } },
-    [`${pod}/proxy/{path}`]: { put: { 'x-kubernetes-action': 'connect', parameters: [query('path')] } },
+    [`${podPath}/proxy`]: { get: { 'x-kubernetes-action': 'connect' } },
+    [`${podPath}/proxy/{path}`]: {
+      put: { 'x-kubernetes-action': 'connect', parameters: [queryParam('path')] },
+    },
     '/api/v1/namespaces/{namespace}/secrets': {
       get: { 'x-kubernetes-action': 'watch' },
       post: { 'x-kubernetes-action': 'post', requestBody: { content: { '*/*': {} } } },
     },
-    [`${pod}/log`]: {
-      get: { 'x-kubernetes-action': 'get', parameters: [query('follow', 'boolean'), query('container')] },
+    [`${podPath}/log`]: {
+      get: {
+        'x-kubernetes-action': 'get',
+        parameters: [queryParam('follow', 'boolean'), queryParam('container')],
+      },
     },
   },
   components: {
@@ -92,18 +104,18 @@ const request = (id: string, values: ApiCall['values'], overrides: Partial<ApiCa
 
 describe('OpenAPI operations', () => {
   it('parses the group, version, resource, subresource and action', () => {
-    const { group, version, resource, subresource, action } = operation(`GET ${pod}/exec`)
+    const { group, version, resource, subresource, action } = operation(`GET ${podPath}/exec`)
     expect([group, version, resource, subresource, action]).toEqual(['', 'v1', 'pods', 'exec', 'connect'])
   })
 
   it('lists path parameters in order, before query parameters', () => {
-    expect(operation(`PATCH ${root}/{name}`).parameters.map(({ name }) => name)).toEqual([
+    expect(operation(`PATCH ${deployments}/{name}`).parameters.map(({ name }) => name)).toEqual([
       ...['namespace', 'name', 'force', 'fieldManager'],
     ])
   })
 
   it('offers the Table media type and omits stream types', () => {
-    const { accepts } = operation(`GET ${root}`)
+    const { accepts } = operation(`GET ${deployments}`)
     expect(accepts.some(mediaType => mediaType.includes('as=Table'))).toBe(true)
     expect(accepts.some(mediaType => mediaType.includes('stream='))).toBe(false)
   })
@@ -111,18 +123,18 @@ describe('OpenAPI operations', () => {
 
 describe('buildRequest', () => {
   it('encodes path segments and reports missing or invalid parameters', () => {
-    const built = request(`GET ${root}`, [
+    const built = request(`GET ${deployments}`, [
       ['namespace', 'a:b'],
       ['limit', 'x'],
     ])
     expect(built.path).toBe('/apis/apps/v1/namespaces/a%3Ab/deployments')
     expect(built.problems).toEqual([{ parameter: 'limit', message: 'limit must be an integer.' }])
-    expect(request(`GET ${root}`, []).problems[0]?.parameter).toBe('namespace')
+    expect(request(`GET ${deployments}`, []).problems[0]?.parameter).toBe('namespace')
   })
 
   it.each(['..', '.', 'a/b', 'a%2Fb', 'a\\b'])('rejects the unsafe name %s', name => {
     expect(
-      request(`DELETE ${root}/{name}`, [
+      request(`DELETE ${deployments}/{name}`, [
         ['namespace', 'a'],
         ['name', name],
       ]).problems,
@@ -130,15 +142,15 @@ describe('buildRequest', () => {
   })
 
   it.each([
-    [`GET ${root}`, [], 'read'],
-    [`GET ${root}`, [['watch', 'true']], 'stream'],
-    [`GET ${pod}/log`, [['follow', 'true']], 'stream'],
-    [`POST ${root}`, [], 'plan'],
-    [`POST ${root}`, [['dryRun', 'All']], 'read'],
-    [`DELETE ${root}/{name}`, [], 'plan'],
-    [`GET ${pod}/exec`, [], 'channel'],
-    [`GET ${pod}/proxy`, [], 'plan'],
-    [`PUT ${pod}/proxy/{path}`, [], 'plan'],
+    [`GET ${deployments}`, [], 'read'],
+    [`GET ${deployments}`, [['watch', 'true']], 'stream'],
+    [`GET ${podPath}/log`, [['follow', 'true']], 'stream'],
+    [`POST ${deployments}`, [], 'plan'],
+    [`POST ${deployments}`, [['dryRun', 'All']], 'read'],
+    [`DELETE ${deployments}/{name}`, [], 'plan'],
+    [`GET ${podPath}/exec`, [], 'channel'],
+    [`GET ${podPath}/proxy`, [], 'plan'],
+    [`PUT ${podPath}/proxy/{path}`, [], 'plan'],
   ] as const)('routes %s with %j to %s', (id, values, route) => {
     expect(
       request(
@@ -149,7 +161,7 @@ describe('buildRequest', () => {
   })
 
   it('keeps command arguments separate and in order', () => {
-    const built = request(`GET ${pod}/exec`, [
+    const built = request(`GET ${podPath}/exec`, [
       ['namespace', 'a'],
       ['name', 'b'],
       ['command', 'ls'],
@@ -162,8 +174,10 @@ describe('buildRequest', () => {
   it('requires base64 for a binary body', () => {
     const binary = { contentType: 'application/vnd.kubernetes.protobuf' }
     const values: ApiCall['values'] = [['namespace', 'a']]
-    expect(request(`POST ${root}`, values, { ...binary, body: 'aGk=' }).body).toEqual(Buffer.from('hi'))
-    expect(request(`POST ${root}`, values, { ...binary, body: 'no base64!' }).problems).toHaveLength(1)
+    expect(request(`POST ${deployments}`, values, { ...binary, body: 'aGk=' }).body).toEqual(
+      Buffer.from('hi'),
+    )
+    expect(request(`POST ${deployments}`, values, { ...binary, body: 'no base64!' }).problems).toHaveLength(1)
   })
 
   it('adds a trailing slash to a proxy root and preserves slashes in a proxy path', () => {
@@ -171,8 +185,10 @@ describe('buildRequest', () => {
       ['namespace', 'a'],
       ['name', 'https:b:443'],
     ]
-    expect(request(`GET ${pod}/proxy`, values).path).toBe('/api/v1/namespaces/a/pods/https%3Ab%3A443/proxy/')
-    expect(request(`PUT ${pod}/proxy/{path}`, [...values, ['path', 'x/y z/']]).path).toMatch(
+    expect(request(`GET ${podPath}/proxy`, values).path).toBe(
+      '/api/v1/namespaces/a/pods/https%3Ab%3A443/proxy/',
+    )
+    expect(request(`PUT ${podPath}/proxy/{path}`, [...values, ['path', 'x/y z/']]).path).toMatch(
       /proxy\/x\/y%20z\/$/,
     )
   })
@@ -183,15 +199,15 @@ describe('generated commands', () => {
     ['namespace', 'a'],
     ['name', 'b'],
   ]
-  const hostile = "'; rm -rf / #\n$(id) `id`"
+  const shellInjection = "'; rm -rf / #\n$(id) `id`"
 
-  it.each(['', 'plain', hostile, "it's", '$HOME', 'a b'])('quotes %j as one shell argument', text => {
+  it.each(['', 'plain', shellInjection, "it's", '$HOME', 'a b'])('quotes %j as one shell argument', text => {
     expect(shellQuote(text)).toMatch(/^(?:[\w@%+=:,./-]+|'(?:[^']|'\\'')*')$/)
   })
 
   it('uses a token placeholder and a unique heredoc delimiter', () => {
     const body = "kind: x\nBODY\n'$(id)'\n"
-    const curl = toCurlCommand(request(`POST ${root}`, [['namespace', 'a']], { body }))
+    const curl = toCurlCommand(request(`POST ${deployments}`, [['namespace', 'a']], { body }))
     expect(curl).toContain('"Authorization: Bearer $TOKEN"')
     expect(curl).toContain(`<<'BODY_'\n${body}BODY_`)
   })
@@ -210,7 +226,7 @@ describe('generated commands', () => {
     ['application/json-patch+json', [['force', 'true']], ''],
   ] as const)('maps a patch of type %s to a kubectl verb if possible', (contentType, overrides, expected) => {
     const built = request(
-      `PATCH ${root}/{name}`,
+      `PATCH ${deployments}/{name}`,
       [...values, ...overrides.map(([n, v]): [string, string] => [n, v])],
       { contentType, body: '{}' },
     )
@@ -220,7 +236,7 @@ describe('generated commands', () => {
   it('falls back to --raw', () => {
     expect(
       toKubectlCommand(
-        request(`GET ${root}`, [
+        request(`GET ${deployments}`, [
           ['namespace', 'a'],
           ['pretty', 'true'],
         ]),
@@ -238,7 +254,7 @@ it.each([
   [{ gracePeriodSeconds: '0' }, 'dryRun: [All]', '--grace-period=0 --force --dry-run=server'],
   [{ gracePeriodSeconds: '0', dryRun: 'All' }, '', '--grace-period=0 --force --dry-run=server'],
 ])('merges the DELETE query %j and body %j into one dry run', (values, body, flags) => {
-  const built = request(`DELETE ${root}/{name}`, valuesWith(values), {
+  const built = request(`DELETE ${deployments}/{name}`, valuesWith(values), {
     body,
     contentType: 'application/yaml',
   })
@@ -249,7 +265,7 @@ it.each([
 })
 
 it('does not repeat a proxy path in the query', () => {
-  expect(request(`PUT ${pod}/proxy/{path}`, valuesWith({ path: 'c' })).query).toEqual([])
+  expect(request(`PUT ${podPath}/proxy/{path}`, valuesWith({ path: 'c' })).query).toEqual([])
 })
 
 describe('Secret values', () => {
@@ -264,7 +280,13 @@ describe('Secret values', () => {
   it('are hidden in a truncated watch event', async () => {
     const body = [Buffer.from('{"type":"ADDED","object":{"data":{"a":"hunter2"')]
     const session = { request: async () => ({ headers: { 'content-type': 'application/json' }, body }) }
-    const options = { clock: systemClock, reveal: false, mask: vi.fn(), notify: vi.fn(), onBug: vi.fn() }
+    const options = {
+      clock: systemClock,
+      reveal: false,
+      mask: vi.fn(),
+      notify: vi.fn(),
+      onInternalError: vi.fn(),
+    }
     const stream = new ResponseStream(session as never, request(`GET ${secrets}`, valuesWith()), options)
     await expect.poll(() => stream.take()?.entries).toMatchObject([{ text: '(hidden)' }])
   })

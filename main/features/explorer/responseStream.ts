@@ -2,7 +2,7 @@ import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { LineSplitter } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { ApiStreamEntry, ApiStreamFrame, OpenState } from '#shared/ipc/index.ts'
+import type { ApiStreamEntry, ApiStreamFrame, StreamSource } from '#shared/ipc/index.ts'
 import { type Fields, fieldsOf, stringOf, tryParseExact } from '#shared/kube/index.ts'
 import { type Mask, maskSecretsDeep, returnsSecrets } from './masking.ts'
 import type { BuiltRequest } from './request.ts'
@@ -19,11 +19,11 @@ export interface ResponseStreamOptions {
   readonly reveal: boolean
   readonly mask: Mask
   /** Called with unexpected errors. */
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 /** Streams a watch or a followed log. Each frame contains the entries received since the previous one. */
-export class ResponseStream implements OpenState<unknown, ApiStreamFrame> {
+export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
   readonly #request: BuiltRequest
   readonly #options: ResponseStreamOptions
   readonly #abortController = new AbortController()
@@ -36,7 +36,7 @@ export class ResponseStream implements OpenState<unknown, ApiStreamFrame> {
   #buffer: ApiStreamEntry[] = []
   #bufferedChars = 0
   #total = 0
-  #skipped = 0
+  #skipCount = 0
   #bytes = 0
   #isChanged = true
 
@@ -45,7 +45,7 @@ export class ResponseStream implements OpenState<unknown, ApiStreamFrame> {
     this.#options = options
     this.#isSecret = returnsSecrets(request) && !options.reveal
     queueMicrotask(options.notify)
-    this.#run(session).catch(options.onBug)
+    this.#run(session).catch(options.onInternalError)
   }
 
   take(): ApiStreamFrame | undefined {
@@ -56,7 +56,7 @@ export class ResponseStream implements OpenState<unknown, ApiStreamFrame> {
     this.#bufferedChars = 0
     return {
       ...this.#head,
-      ...{ phase: this.#phase, entries, total: this.#total, skipped: this.#skipped, bytes: this.#bytes },
+      ...{ phase: this.#phase, entries, total: this.#total, skipped: this.#skipCount, bytes: this.#bytes },
       isMasked: this.#isSecret,
       ...(this.#error === undefined ? {} : { error: this.#error }),
     }
@@ -120,7 +120,7 @@ export class ResponseStream implements OpenState<unknown, ApiStreamFrame> {
       const dropped = this.#buffer.shift()
       if (dropped === undefined) break
       this.#bufferedChars -= dropped.text.length
-      this.#skipped++
+      this.#skipCount++
     }
     this.#notifyChanged()
   }

@@ -95,9 +95,9 @@ function createNode(
 
 /** Reads a `$ref`, or a single-element `allOf`, which OpenAPI uses to give a reference a default. */
 function referenceOf(schema: Fields): string {
-  const direct = stringOf(schema.$ref)
+  const directRef = stringOf(schema.$ref)
   const allOf = listOf(schema.allOf)
-  const text = direct !== '' || allOf.length !== 1 ? direct : stringOf(fieldsOf(allOf[0]).$ref)
+  const text = directRef !== '' || allOf.length !== 1 ? directRef : stringOf(fieldsOf(allOf[0]).$ref)
   return text.startsWith(refPrefix) ? text.slice(refPrefix.length) : ''
 }
 
@@ -137,8 +137,8 @@ export function describeNode(kindSchema: KindSchema, node: SchemaNode): SchemaFi
 
 function getListKeys(attribute: (name: string) => unknown): readonly string[] {
   const keys = listOf(attribute('x-kubernetes-list-map-keys')).map(String)
-  const merge = stringOf(attribute('x-kubernetes-patch-merge-key'))
-  return keys.length > 0 || merge === '' ? keys : [merge]
+  const mergeKey = stringOf(attribute('x-kubernetes-patch-merge-key'))
+  return keys.length > 0 || mergeKey === '' ? keys : [mergeKey]
 }
 
 /** Examples: `list of Container`, `map of string`, `integer (int32)`. */
@@ -162,7 +162,7 @@ export function formatType(kindSchema: KindSchema, node: SchemaNode, depth = 0):
   return format === '' ? stringOf(schema.type) : `${stringOf(schema.type)} (${format})`
 }
 
-const limits: readonly (readonly [string, (value: string) => string])[] = [
+const constraintFormats: readonly (readonly [string, (value: string) => string])[] = [
   ['minimum', value => `at least ${value}`],
   ['maximum', value => `at most ${value}`],
   ['multipleOf', value => `a multiple of ${value}`],
@@ -176,7 +176,7 @@ const limits: readonly (readonly [string, (value: string) => string])[] = [
 ]
 
 function describeConstraints(schema: Fields): readonly string[] {
-  const constraints = limits.flatMap(([name, format]) => {
+  const constraints = constraintFormats.flatMap(([name, format]) => {
     const value = schema[name]
     return typeof value === 'number' || typeof value === 'string' ? [format(String(value))] : []
   })

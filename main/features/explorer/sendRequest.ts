@@ -58,7 +58,7 @@ export async function sendRequest(
 
 export function toApiRequest(request: BuiltRequest, signal: AbortSignal) {
   const { operation, path, query, accept, body, contentType } = request
-  const isDryDelete = operation.method === 'DELETE'
+  const isDryRunDelete = operation.method === 'DELETE'
   return {
     method: operation.method,
     path,
@@ -66,7 +66,7 @@ export function toApiRequest(request: BuiltRequest, signal: AbortSignal) {
     accept,
     ...(body === null ? {} : { body, contentType }),
     // The session recognizes a dry-run DELETE only by this exact body format.
-    ...(isDryDelete
+    ...(isDryRunDelete
       ? {
           body: buildDryRunDeleteBody(fieldsOf(tryParseExact(String(body)))),
           contentType: 'application/json',

@@ -15,7 +15,7 @@ export interface ConnectionsOptions {
   readonly waitForPod: (excluded: ReadonlySet<string>, signal: AbortSignal) => Promise<Candidate>
   readonly open: (pod: Candidate, port: number, signal: AbortSignal) => Promise<Duplex>
   readonly onChange: () => void
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 /** A failed Pod may have just been deleted, so try others before giving up. */
@@ -33,10 +33,10 @@ interface Connection {
 export class Connections {
   readonly #options: ConnectionsOptions
   readonly #active = new Set<Connection>()
-  #total = 0
-  #failed = 0
-  #sent = 0
-  #received = 0
+  #totalCount = 0
+  #failedCount = 0
+  #bytesSent = 0
+  #bytesReceived = 0
   #lastFailure: NonNullable<Forward['lastFailure']> | null = null
 
   constructor(options: ConnectionsOptions) {
@@ -45,8 +45,8 @@ export class Connections {
 
   get stats(): Pick<Forward, 'connections' | 'bytes' | 'lastFailure'> {
     return {
-      connections: { open: this.#active.size, total: this.#total, failed: this.#failed },
-      bytes: { sent: this.#sent, received: this.#received },
+      connections: { open: this.#active.size, total: this.#totalCount, failed: this.#failedCount },
+      bytes: { sent: this.#bytesSent, received: this.#bytesReceived },
       ...(this.#lastFailure === null ? {} : { lastFailure: this.#lastFailure }),
     }
   }
@@ -55,7 +55,7 @@ export class Connections {
   async accept(local: Socket, requestedPort: string): Promise<void> {
     const connection: Connection = { local, controller: new AbortController(), pod: '', remote: null }
     this.#active.add(connection)
-    this.#total += 1
+    this.#totalCount += 1
     this.#options.onChange()
     // Cancel the connection attempt if the client disconnects first.
     local.on('error', () => connection.controller.abort())
@@ -63,10 +63,10 @@ export class Connections {
     try {
       const remote = await this.#connect(connection, requestedPort)
       const failure = await pipeConnection(local, remote, this.#counters, this.#options.clock)
-      if (failure !== null) this.#fail(failure)
+      if (failure !== null) this.#recordFailure(failure)
     } catch (error) {
       local.resetAndDestroy()
-      if (!connection.controller.signal.aborted) this.#fail(this.#toErrorBody(error))
+      if (!connection.controller.signal.aborted) this.#recordFailure(this.#toErrorBody(error))
     } finally {
       this.#active.delete(connection)
       this.#options.onChange()
@@ -75,8 +75,8 @@ export class Connections {
 
   /** Records a connection that the OS failed to accept. */
   recordAcceptError(error: Error): void {
-    this.#total += 1
-    this.#fail({
+    this.#totalCount += 1
+    this.#recordFailure({
       kind: 'unreachable',
       reason: 'NotAccepted',
       message: 'Cannot accept a connection on the local port.',
@@ -91,7 +91,7 @@ export class Connections {
   }
 
   /** The Pods that have open connections. */
-  get pods(): ReadonlySet<string> {
+  get podUids(): ReadonlySet<string> {
     return new Set([...this.#active].filter(({ remote }) => remote !== null).map(({ pod }) => pod))
   }
 
@@ -134,24 +134,24 @@ export class Connections {
   get #counters() {
     return {
       onSent: (bytes: number): void => {
-        this.#sent += bytes
+        this.#bytesSent += bytes
         this.#options.onChange()
       },
       onReceived: (bytes: number): void => {
-        this.#received += bytes
+        this.#bytesReceived += bytes
         this.#options.onChange()
       },
     }
   }
 
-  #fail(error: AppErrorBody): void {
-    this.#failed += 1
+  #recordFailure(error: AppErrorBody): void {
+    this.#failedCount += 1
     this.#lastFailure = { at: this.#options.clock.now(), error }
   }
 
   #toErrorBody(error: unknown): AppErrorBody {
     if (isAppError(error)) return error.body
-    this.#options.onBug(error)
+    this.#options.onInternalError(error)
     return {
       kind: 'internal',
       message: 'The connection closed because of an internal error. See the log in Diagnostics.',

@@ -26,7 +26,7 @@ export interface ForwardOptions {
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
   readonly onChange: () => void
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
   /** Describes the port forward that uses a local port, or returns null. */
   readonly describeForwardOnPort: (port: number) => string | null
 }
@@ -51,7 +51,7 @@ export class RunningForward {
   #isClosed = false
 
   constructor(options: ForwardOptions) {
-    const { id, api, watches, target, clock, onChange, onBug } = options
+    const { id, api, watches, target, clock, onChange, onInternalError } = options
     this.id = id
     this.#options = options
     this.#startedAt = clock.now()
@@ -59,7 +59,7 @@ export class RunningForward {
     this.#connections = new Connections({
       clock,
       onChange,
-      onBug,
+      onInternalError,
       waitForPod: (excluded, signal) => this.#waitForPod(excluded, signal),
       open: (pod, port, signal) =>
         openPort(api.session, { namespace: pod.namespace, pod: pod.name, port }, signal),
@@ -73,20 +73,20 @@ export class RunningForward {
    */
   async listen(): Promise<void> {
     const { address, ports, describeForwardOnPort } = this.#options
-    const opened: Listener[] = []
+    const listeners: Listener[] = []
     try {
       for (const { asked, local } of ports) {
         const onConnection = (socket: Socket): void => void this.#connections.accept(socket, asked)
         const onAcceptError = (error: Error): void => this.#connections.recordAcceptError(error)
-        opened.push(
+        listeners.push(
           await listen({ address, port: local, describeForwardOnPort, onConnection, onAcceptError }),
         )
       }
     } catch (error) {
-      for (const listener of opened) listener.close()
+      for (const listener of listeners) listener.close()
       throw error
     }
-    this.#listeners = opened
+    this.#listeners = listeners
     if (this.#isClosed) this.#closeListeners()
     this.#handlePodsChanged()
   }
@@ -166,9 +166,9 @@ export class RunningForward {
   }
 
   #closeDeadConnections(candidates: readonly Candidate[]): void {
-    const alive = new Set(candidates.filter(({ isTerminated }) => !isTerminated).map(({ uid }) => uid))
-    for (const uid of this.#connections.pods)
-      if (!alive.has(uid)) this.#connections.closeForPod(uid, podTerminatedError(this.#options.target))
+    const liveUids = new Set(candidates.filter(({ isTerminated }) => !isTerminated).map(({ uid }) => uid))
+    for (const uid of this.#connections.podUids)
+      if (!liveUids.has(uid)) this.#connections.closeForPod(uid, podTerminatedError(this.#options.target))
   }
 
   async #waitForPod(excluded: ReadonlySet<string>, signal: AbortSignal): Promise<Candidate> {

@@ -53,9 +53,9 @@ describe('a port in use', () => {
   it('is skipped by findFreePort, as are excluded ports', async () => {
     const { port } = await startListener(0)
     expect(await findFreePort(port, new Set())).not.toBe(port)
-    const free = await findFreePort(0, new Set())
-    expect(await findFreePort(free, new Set([free]))).not.toBe(free)
-    expect(await findFreePort(free, new Set())).toBe(free)
+    const freePort = await findFreePort(0, new Set())
+    expect(await findFreePort(freePort, new Set([freePort]))).not.toBe(freePort)
+    expect(await findFreePort(freePort, new Set())).toBe(freePort)
   })
 })
 

@@ -14,11 +14,11 @@ const target = (kind: string, pods: Target['pods']): Target => ({
 })
 const deployment = target('Deployment', { type: 'selector', selector: 'app=web' })
 const pod = { name: 'web-1' } as Candidate
-const current: PodWatchStatus = { state: 'current' }
+const currentWatch: PodWatchStatus = { state: 'current' }
 const reason = { kind: 'unreachable', message: 'connection lost' } as const
 
 it.each([
-  ['open when a Pod is ready', current, pod, { phase: 'open' }],
+  ['open when a Pod is ready', currentWatch, pod, { phase: 'open' }],
   ['open with a reason while the watch is stale', { state: 'stale', reason }, pod, { phase: 'open', reason }],
   [
     'waiting while the watch is stale and no Pod is known',
@@ -44,7 +44,7 @@ it.each([
     /has no selector, and its EndpointSlices reference no Pods/,
   ],
 ])('explains why no Pod is ready', (forwardTarget, candidates, message) => {
-  const { phase, reason: waitReason } = getForwardPhase(current, null, candidates, forwardTarget)
+  const { phase, reason: waitReason } = getForwardPhase(currentWatch, null, candidates, forwardTarget)
   expect(phase).toBe('waiting')
   expect(waitReason?.message).toMatch(message)
 })

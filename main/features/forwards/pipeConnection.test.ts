@@ -123,11 +123,11 @@ const requiredIdlePolls = 20
 
 /** Returns true if the socket stays full and no data arrives, or false once it drains. */
 async function isBlocked(socket: Socket, getReceivedBytes: () => number): Promise<boolean> {
-  let before = -1
+  let previousBytes = -1
   for (let idlePolls = 0; idlePolls < requiredIdlePolls; ) {
     if (!socket.writableNeedDrain) return false
-    idlePolls = getReceivedBytes() === before ? idlePolls + 1 : 0
-    before = getReceivedBytes()
+    idlePolls = getReceivedBytes() === previousBytes ? idlePolls + 1 : 0
+    previousBytes = getReceivedBytes()
     await new Promise(resolve => setTimeout(resolve, 25))
   }
   return true

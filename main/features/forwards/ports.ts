@@ -72,7 +72,7 @@ export function resolveRequestedPort(target: Target, requested: string, podSpec:
   // A container may listen on a port that it does not declare.
   if (target.service === null && isPortNumber(requested))
     return {
-      ...undeclared,
+      ...undeclaredPortFields,
       asked: requested,
       remote: Number(requested),
       scheme: guessScheme({ name: '', number: Number(requested) }),
@@ -84,7 +84,7 @@ export function resolveRequestedPort(target: Target, requested: string, podSpec:
   )
 }
 
-const undeclared = { name: '', protocol: 'TCP', container: '' } as const
+const undeclaredPortFields = { name: '', protocol: 'TCP', container: '' } as const
 
 function formatAvailablePorts(declared: readonly DeclaredPort[]): string {
   const ports = declared.map(({ asked, name }) =>

@@ -45,7 +45,7 @@ let registry: ForwardRegistry
 let shouldHang: (url: string) => boolean
 /** Opening the context blocks until this resolves. */
 let contextOpened: Promise<void>
-const bugs: unknown[] = []
+const unexpectedErrors: unknown[] = []
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'forwards-'))
@@ -84,7 +84,7 @@ beforeEach(async () => {
     settings,
     getContextEntry: () => null,
     clock: systemClock,
-    onBug: error => bugs.push(error),
+    onInternalError: error => unexpectedErrors.push(error),
   })
 })
 afterEach(async () => {
@@ -92,7 +92,7 @@ afterEach(async () => {
   session.close()
   await server.close()
   rmSync(folder, { recursive: true, force: true })
-  expect(bugs.splice(0)).toEqual([])
+  expect(unexpectedErrors.splice(0)).toEqual([])
 })
 
 const listForwards = (): readonly Forward[] => registry.list.get().forwards
@@ -159,11 +159,11 @@ describe('while a forward starts', () => {
     const opened = Promise.withResolvers<void>()
     if (stage === 'opens its context') contextOpened = opened.promise
     else shouldHang = () => true
-    const before = server.requests.length
+    const requestsBefore = server.requests.length
     const starting = registry.restart(id)
     expect(phases()).toEqual(['starting'])
     if (stage === 'reads its target')
-      await expect.poll(() => server.requests.length, pollOptions).toBeGreaterThan(before)
+      await expect.poll(() => server.requests.length, pollOptions).toBeGreaterThan(requestsBefore)
     registry[method](id)
     await expect(starting).rejects.toMatchObject({ body: { kind: 'cancelled' } })
     opened.resolve()

@@ -23,7 +23,7 @@ export interface ForwardsOptions {
   readonly settings: SettingsStore
   readonly getContextEntry: (context: ContextId) => ContextEntry | null
   readonly clock: Clock
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 export interface ForwardRequest {
@@ -57,7 +57,7 @@ export class ForwardRegistry {
   constructor(options: ForwardsOptions) {
     this.#options = options
     this.#unsubscribe = options.settings.value.subscribe(() => {
-      this.#stopReadOnly()
+      this.#stopReadOnlyForwards()
       this.#schedulePublish()
     })
     this.#publish()
@@ -102,7 +102,7 @@ export class ForwardRegistry {
   stop(id: string, reason?: AppErrorBody): void {
     this.#abort(id)
     const running = this.#running.get(id)
-    const last = this.#lastStates.get(id)
+    const lastState = this.#lastStates.get(id)
     if (running !== undefined) {
       const { reason: _, ...state } = running.forward.state()
       this.#dispose(id, running)
@@ -113,7 +113,7 @@ export class ForwardRegistry {
         connections: { ...state.connections, open: 0 },
         ...(reason === undefined ? {} : { reason }),
       })
-    } else if (last !== undefined) this.#lastStates.delete(id)
+    } else if (lastState !== undefined) this.#lastStates.delete(id)
     this.#publish()
   }
 
@@ -211,7 +211,7 @@ export class ForwardRegistry {
     forward.close()
   }
 
-  #stopReadOnly(): void {
+  #stopReadOnlyForwards(): void {
     for (const [id, { forward }] of [...this.#running]) {
       const entry = this.#options.getContextEntry(forward.context)
       if (forward.isReadOnly) this.stop(id, readOnlyError(entry?.name ?? forward.context))

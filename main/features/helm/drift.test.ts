@@ -16,11 +16,11 @@ const binding = (...names: readonly string[]): KubeObject =>
   object('rbac.authorization.k8s.io/v1', 'RoleBinding', {
     subjects: names.map(name => ({ kind: 'User', name })),
   })
-const custom = (spec: object): KubeObject => object('example.com/v1', 'Database', { spec })
+const customResource = (spec: object): KubeObject => object('example.com/v1', 'Database', { spec })
 const configMap = (data: object): KubeObject => object('v1', 'ConfigMap', { data })
 const secret = (fields: object): KubeObject => object('v1', 'Secret', fields)
 const cpu = (value: unknown): object => ({ resources: { limits: { cpu: value } } })
-const [a, b] = ['A', 'B'].map(name => ({ name, value: name }))
+const [envA, envB] = ['A', 'B'].map(name => ({ name, value: name }))
 
 it.each([
   [
@@ -31,8 +31,8 @@ it.each([
   ['quantities', pod(cpu(0.5)), pod(cpu('500m'))],
   ['empty values', pod({ args: [], tty: false }, { nodeSelector: {}, affinity: null }), pod({})],
   ['a defaulted empty string', pod({ imagePullPolicy: '' }), pod({ imagePullPolicy: 'Always' })],
-  ['list order', pod({ env: [a, b] }), pod({ env: [b, a] })],
-  ['an injected item', pod({ env: [a] }), pod({ env: [b, a] })],
+  ['list order', pod({ env: [envA, envB] }), pod({ env: [envB, envA] })],
+  ['an injected item', pod({ env: [envA] }), pod({ env: [envB, envA] })],
   [
     'the order of items without keys',
     role({ verbs: ['get', 'list'] }, { verbs: ['get', 'list'], resources: ['pods'] }),
@@ -40,14 +40,14 @@ it.each([
   ],
   [
     'an empty selector and list',
-    custom({ selector: { matchLabels: {} }, ingress: [] }),
-    custom({ selector: {} }),
+    customResource({ selector: { matchLabels: {} }, ingress: [] }),
+    customResource({ selector: {} }),
   ],
   ['stringData', secret({ stringData: { a: 'é' } }), secret({ data: { a: 'w6k=' } })],
   [
     'a custom resource written back by its operator',
-    custom({ paused: false, ...cpu(1) }),
-    custom(cpu('1000m')),
+    customResource({ paused: false, ...cpu(1) }),
+    customResource(cpu('1000m')),
   ],
 ])('reports no drift for %s', (_, manifest, live) => {
   expect(detectDrift(manifest, live, true)).toEqual({ state: 'inSync' })
@@ -56,7 +56,7 @@ it.each([
 it.each([
   ['a changed value', pod({ image: 'a' }), pod({ image: 'b' })],
   ['a changed quantity', pod(cpu(0.5)), pod(cpu('5'))],
-  ['a removed item', pod({ env: [a, b] }), pod({ env: [a] })],
+  ['a removed item', pod({ env: [envA, envB] }), pod({ env: [envA] })],
   ['a removed explicit false', pod({ securityContext: { allowPrivilegeEscalation: false } }), pod({})],
   ['false changed to true', pod({}, { hostNetwork: false }), pod({}, { hostNetwork: true })],
   ['reordered arguments', pod({ args: ['a', 'b'] }), pod({ args: ['b', 'a'] })],
@@ -64,10 +64,14 @@ it.each([
   ['an added rule', role({ verbs: ['get'] }), role({ verbs: ['get'] }, { verbs: ['*'] })],
   ['a rule added to an empty Role', role(), role({ verbs: ['*'] })],
   ['a subject added to an empty binding', binding(), binding('a')],
-  ['a narrowed empty selector', custom({ selector: {} }), custom({ selector: { matchLabels: { a: 'b' } } })],
+  [
+    'a narrowed empty selector',
+    customResource({ selector: {} }),
+    customResource({ selector: { matchLabels: { a: 'b' } } }),
+  ],
   ['an added subject', binding('a'), binding('a', 'b')],
   ['text that looks like a quantity', configMap({ size: '1' }), configMap({ size: '1000m' })],
-  ['a changed custom resource', custom({ paused: false }), custom({ paused: true })],
+  ['a changed custom resource', customResource({ paused: false }), customResource({ paused: true })],
 ])('reports drift for %s', (_, manifest, live) => {
   const drift = detectDrift(manifest, live, false)
   expect(drift.state === 'drifted' && drift.rows.some(({ kind }) => kind !== 'same')).toBe(true)

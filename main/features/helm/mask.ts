@@ -1,9 +1,9 @@
 /** Hides values and Secret data. Keys stay visible, and a diff still shows which of them changed. */
 import { at, type Fields, isEqual, isMapping, listOf, textAt } from '#shared/kube/index.ts'
 
-export const hidden = '(hidden)'
-const hiddenAndChanged = '(hidden, changed)'
-const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
+export const hiddenText = '(hidden)'
+const hiddenChangedText = '(hidden, changed)'
+const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
 /** Ignores case, because a manifest with a misspelled field still contains the credentials. */
 const dataField = /^(string)?data$/i
 
@@ -19,7 +19,7 @@ export function mapFields(fields: Fields, map: (value: unknown, key: string) => 
  */
 export function maskValues(value: unknown, previous?: unknown): unknown {
   if (isMapping(value)) return mapFields(value, (field, key) => maskValues(field, at(previous, key)))
-  return previous === undefined || isEqual(value, previous) ? hidden : hiddenAndChanged
+  return previous === undefined || isEqual(value, previous) ? hiddenText : hiddenChangedText
 }
 
 /** Hides the data of every Secret in a value, including Secrets inside Lists and custom resources. */
@@ -29,7 +29,7 @@ export function maskSecrets(value: unknown, previous?: unknown): unknown {
   // The items of a typed list can omit their kind.
   if (value.kind === 'SecretList') return { ...value, items: maskValues(value.items, at(previous, 'items')) }
   return mapFields(value, (field, key) => {
-    const isSecret = key === lastApplied || (value.kind === 'Secret' && dataField.test(key))
+    const isSecret = key === lastAppliedKey || (value.kind === 'Secret' && dataField.test(key))
     return (isSecret ? maskValues : maskSecrets)(field, at(previous, key))
   })
 }

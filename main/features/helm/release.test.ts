@@ -39,11 +39,11 @@ it.each([
     config: { list: ['s3cret'], nested: { key: 's3cret' } },
     chart: { values: { other: 's3cret' } },
   })
-  const hidden = getReleaseContent(release, false)
+  const maskedContent = getReleaseContent(release, false)
   const diffs = [diffReleases({}, release, false), diffReleases(release, {}, false)]
-  expect(JSON.stringify([hidden, diffs])).not.toContain('s3cret')
-  expect(hidden.manifest).toContain(configMap('a'))
-  expect(hidden.manifest).toContain(configMap('b'))
+  expect(JSON.stringify([maskedContent, diffs])).not.toContain('s3cret')
+  expect(maskedContent.manifest).toContain(configMap('a'))
+  expect(maskedContent.manifest).toContain(configMap('b'))
   expect(getReleaseContent(release, true)).toMatchObject({ manifest: release.manifest, notes: 's3cret' })
 })
 
@@ -68,7 +68,7 @@ it('shows which hidden keys changed, and which objects were added and removed', 
     ['removed ConfigMap old'],
   ])
   expect(changedLines(diffReleases(before, after, true))[1]).toEqual(['changed Secret db', 'password: two'])
-  expect(diffReleases(before, after, false).unchangedObjects).toBe(1)
+  expect(diffReleases(before, after, false).unchangedCount).toBe(1)
 })
 
 it('reads duplicate keys as Helm does, skips empty documents and counts invalid ones', () => {

@@ -13,7 +13,7 @@ import {
   timeAt,
 } from '#shared/kube/index.ts'
 import { type ManifestObjects, maskManifest, parseManifestObjects } from './manifest.ts'
-import { collectSecretValues, hidden, type Mask, maskSecrets, maskValues } from './mask.ts'
+import { collectSecretValues, hiddenText, type Mask, maskSecrets, maskValues } from './mask.ts'
 import { createValueMask } from './values.ts'
 
 const maxDescriptionLength = 4000
@@ -28,7 +28,7 @@ export function getReleaseDetails(release: Fields): HelmDetails {
     chart: [getChartField('name'), getChartField('version')].filter(part => part !== '').join('-'),
     appVersion: getChartField('appVersion'),
     description: getMaskedDescription(release).slice(0, maxDescriptionLength),
-    updated: Math.max(0, timeAt(release, 'info', 'last_deployed')),
+    updatedAt: Math.max(0, timeAt(release, 'info', 'last_deployed')),
     apis: [...new Set(textAt(release, 'manifest').split(/^---/m).flatMap(extractApi))].slice(0, 500),
   }
 }
@@ -47,7 +47,7 @@ function getMaskedDescription(release: Fields): string {
   return collectSecretValues(parseManifests(release))
     .filter(value => value.length >= minSecretLength)
     .sort((a, b) => b.length - a.length)
-    .reduce((text, value) => text.replaceAll(value, hidden), description)
+    .reduce((text, value) => text.replaceAll(value, hiddenText), description)
 }
 
 const getUserValues = (release: Fields): Fields => fieldsOf(at(release, 'config'))
@@ -147,8 +147,8 @@ export function diffReleases(before: Fields, after: Fields, reveal: boolean): He
   }
   const [old, next] = [indexObjects(before), indexObjects(after)]
   const parts = [...old.parts, ...next.parts]
-  const all = new Map([...next.byKey, ...old.byKey])
-  const objects = [...all].flatMap(([key, { title }]) =>
+  const allObjects = new Map([...next.byKey, ...old.byKey])
+  const objectChanges = [...allObjects].flatMap(([key, { title }]) =>
     diffEntry(
       title,
       old.byKey.get(key)?.object,
@@ -159,10 +159,10 @@ export function diffReleases(before: Fields, after: Fields, reveal: boolean): He
   return {
     changes: [
       ...diffValues('User-supplied values', getUserValues),
-      ...objects,
+      ...objectChanges,
       ...diffValues('Chart default values', getDefaultValues),
     ],
-    unchangedObjects: all.size - objects.length,
+    unchangedCount: allObjects.size - objectChanges.length,
     invalidDocuments: parts.reduce((sum, part) => sum + part.invalidDocuments, 0),
   }
 }

@@ -1,7 +1,7 @@
 /** The objects of a revision with their health and drift. Watches metadata, and reads an object when it changes. */
 
 import { LiveView, type Sources } from '#main/cluster/live/index.ts'
-import type { HelmResource, HelmResources, OpenState } from '#shared/ipc/index.ts'
+import type { HelmResource, HelmResources, StreamSource } from '#shared/ipc/index.ts'
 import { healthOf } from '#shared/kinds/index.ts'
 import {
   getListError,
@@ -19,14 +19,14 @@ import { type HelmViewOptions, readStoredRelease } from './storage.ts'
 type LiveState = Pick<HelmResource, 'health' | 'drift'>
 
 const loading: LiveState = { health: null, drift: { state: 'loading' } }
-const missing: LiveState = { health: null, drift: { state: 'missing' } }
-const unknown = (reason: string): LiveState => ({ health: null, drift: { state: 'unknown', reason } })
+const missingState: LiveState = { health: null, drift: { state: 'missing' } }
+const unknownState = (reason: string): LiveState => ({ health: null, drift: { state: 'unknown', reason } })
 
 export function watchResources(
   options: HelmViewOptions,
   storage: ObjectRef,
   reveal: boolean,
-): OpenState<unknown, HelmResources> {
+): StreamSource<unknown, HelmResources> {
   const { api, run, clock } = options
   const view = new LiveView({ ...options, debounceMs: 150 })
   const manifests = view.register(new Loader<ManifestObjects>(clock, view.onChange))
@@ -38,7 +38,7 @@ export function watchResources(
     const { drift } =
       live.apiVersion === apiVersion
         ? { drift: await run(signal, 'drift', manifest, live, reveal) }
-        : unknown(`The manifest uses ${apiVersion}, but the object is served as ${live.apiVersion}.`)
+        : unknownState(`The manifest uses ${apiVersion}, but the object is served as ${live.apiVersion}.`)
     return { health: healthOf(live), drift }
   }
 
@@ -53,34 +53,39 @@ export function watchResources(
     const getState = (): LiveState => {
       const list = sources.readKind(group, kind, { namespace, format: 'metadata' })
       if (list.state === 'loading') return loading
-      if (list.state === 'unreadable') return unknown(list.error.message)
+      if (list.state === 'unreadable') return unknownState(list.error.message)
       if (list.state === 'notServed' && options.isSnapshot)
-        return unknown('The snapshot does not include this kind.')
+        return unknownState('The snapshot does not include this kind.')
       if (list.state === 'known' && list.staleSince !== null)
-        return unknown('The connection to the cluster was lost. Gatehouse is reconnecting.')
+        return unknownState('The connection to the cluster was lost. Gatehouse is reconnecting.')
       const listItem = itemsOf(list).find(item => item.metadata.name === name)
       const listError = getListError(list)
-      if (listItem === undefined || ref === undefined) return listError ? unknown(listError.message) : missing
-      const loaded = states.read(String(index), listItem.metadata.resourceVersion ?? '', signal =>
+      if (listItem === undefined || ref === undefined)
+        return listError ? unknownState(listError.message) : missingState
+      const result = states.read(String(index), listItem.metadata.resourceVersion ?? '', signal =>
         loadState(manifest, ref, signal),
       )
-      return loaded === undefined ? loading : 'error' in loaded ? unknown(loaded.error.message) : loaded.value
+      return result === undefined
+        ? loading
+        : 'error' in result
+          ? unknownState(result.error.message)
+          : result.value
     }
     return { kind, namespace, name, ref: ref ?? null, ...getState() }
   }
 
   return view.start(sources => {
-    const loaded = manifests.read('', '', async signal =>
+    const result = manifests.read('', '', async signal =>
       run(signal, 'objects', await readStoredRelease(api, storage, signal)),
     )
-    if (loaded === undefined || 'error' in loaded)
+    if (result === undefined || 'error' in result)
       return {
-        isLoading: loaded === undefined,
-        error: loaded?.error ?? null,
+        isLoading: result === undefined,
+        error: result?.error ?? null,
         resources: [],
         invalidDocuments: 0,
       }
-    const { objects, invalidDocuments } = loaded.value
+    const { objects, invalidDocuments } = result.value
     const resources = objects.map((manifest, index) => toResource(sources, manifest, index))
     return { isLoading: false, error: null, resources, invalidDocuments }
   })

@@ -2,7 +2,13 @@
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { LiveView, type Sources } from '#main/cluster/live/index.ts'
-import type { FailureReport, HelmDetails, HelmRevision, HelmRevisions, OpenState } from '#shared/ipc/index.ts'
+import type {
+  FailureReport,
+  HelmDetails,
+  HelmRevision,
+  HelmRevisions,
+  StreamSource,
+} from '#shared/ipc/index.ts'
 import {
   getListError,
   itemsOf,
@@ -33,7 +39,7 @@ function parseStoredRevision(object: KubeObject): readonly StoredRevision[] {
 }
 
 /** Keeps the first item with each key. */
-function unique(
+function uniqueBy(
   items: readonly StoredRevision[],
   keyOf: (item: StoredRevision) => string | number,
 ): readonly StoredRevision[] {
@@ -83,20 +89,20 @@ export function createRevisionReader(options: HelmViewOptions, view: LiveView): 
   const loader = view.register(new Loader<HelmDetails>(options.clock, view.onChange))
   const withDetails = ({ object, ...stored }: StoredRevision, sources: Sources): HelmRevision => {
     const version = `${object.metadata.uid} ${object.metadata.resourceVersion}`
-    const loaded = loader.read(refKey(stored.storage), version, signal =>
+    const result = loader.read(refKey(stored.storage), version, signal =>
       loadDetails(options, stored.storage, version, signal),
     )
-    const details = loaded !== undefined && 'value' in loaded ? loaded.value : null
+    const details = result !== undefined && 'value' in result ? result.value : null
     const revision = {
       ...stored,
       ...(details ?? { chart: '', appVersion: '', description: '', apis: [] }),
-      updated: details?.updated || timeAt(object, 'metadata', 'creationTimestamp'),
-      isLoaded: loaded !== undefined,
-      error: loaded !== undefined && 'error' in loaded ? loaded.error : null,
+      updatedAt: details?.updatedAt || timeAt(object, 'metadata', 'creationTimestamp'),
+      isLoaded: result !== undefined,
+      error: result !== undefined && 'error' in result ? result.error : null,
     }
     // Uninstalling changes the status of an old revision instead of creating a new one.
-    const modified = Number(textAt(object, 'metadata', 'labels', 'modifiedAt')) * 1000
-    const since = (stored.status === 'uninstalling' && modified) || revision.updated
+    const modifiedAt = Number(textAt(object, 'metadata', 'labels', 'modifiedAt')) * 1000
+    const since = (stored.status === 'uninstalling' && modifiedAt) || revision.updatedAt
     const upgradeBlocker = findUpgradeBlocker(revision, options.isSnapshot ? null : sources.served)
     return {
       ...revision,
@@ -113,12 +119,14 @@ export function createRevisionReader(options: HelmViewOptions, view: LiveView): 
         format: 'metadata',
       } as const
       const lists = storageKinds.map(kind => sources.readKind('', kind, query))
-      const all = lists
+      const allRevisions = lists
         .flatMap(itemsOf)
         .flatMap(parseStoredRevision)
         .filter(item => name === undefined || item.name === name)
         .sort((a, b) => b.revision - a.revision)
-      const revisions = unique(all, item => (name ? item.revision : `${item.namespace}/${item.name}`))
+      const revisions = uniqueBy(allRevisions, item =>
+        name ? item.revision : `${item.namespace}/${item.name}`,
+      )
         .filter(({ status }) => hasStatus(status))
         .map(item => withDetails(item, sources))
       return { lists, revisions }
@@ -129,7 +137,7 @@ export function createRevisionReader(options: HelmViewOptions, view: LiveView): 
 const staleSinceOf = (lists: readonly ObjectListState[]): number | null =>
   lists.flatMap(list => (list.state === 'known' ? (list.staleSince ?? []) : []))[0] ?? null
 
-export function watchRevisions(options: HelmViewOptions, query: Query): OpenState<unknown, HelmRevisions> {
+export function watchRevisions(options: HelmViewOptions, query: Query): StreamSource<unknown, HelmRevisions> {
   const view = new LiveView({ ...options, debounceMs: 150 })
   const { read } = createRevisionReader(options, view)
   return view.start((sources): HelmRevisions => {
@@ -143,7 +151,7 @@ export function watchRevisions(options: HelmViewOptions, query: Query): OpenStat
   })
 }
 
-export function watchFailures(options: HelmViewOptions): OpenState<unknown, FailureReport> {
+export function watchFailures(options: HelmViewOptions): StreamSource<unknown, FailureReport> {
   const view = new LiveView({ ...options, debounceMs: 150 })
   const { read } = createRevisionReader(options, view)
   return view.start((sources): FailureReport => {

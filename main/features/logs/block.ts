@@ -25,11 +25,11 @@ export function levelName(code: number): LogLevelName | null {
  */
 export class Block {
   /** Sequence number of the first entry. */
-  readonly first: number
-  count = 0
+  readonly firstSeq: number
+  entryCount = 0
   /** Number of entries that are lines rather than markers. */
-  lines = 0
-  readonly levels = new Uint32Array(logLevels.length + 1)
+  lineCount = 0
+  readonly levelCounts = new Uint32Array(logLevels.length + 1)
   #bytes: Buffer
   #usedBytes = 0
   readonly #endOffsets = new Uint32Array(blockLines)
@@ -37,15 +37,15 @@ export class Block {
   readonly #prefixLengths = new Uint8Array(blockLines)
   readonly #codes = new Uint8Array(blockLines)
 
-  constructor(first: number, capacity: number) {
-    this.first = first
+  constructor(firstSeq: number, capacity: number) {
+    this.firstSeq = firstSeq
     // Avoid the Buffer pool, because a slice would keep the whole pool alive.
     this.#bytes = Buffer.allocUnsafeSlow(Math.max(capacity, blockBytes))
   }
 
   /** One past the last entry's sequence number. */
-  get end(): number {
-    return this.first + this.count
+  get endSeq(): number {
+    return this.firstSeq + this.entryCount
   }
 
   /** Memory usage in bytes. */
@@ -54,14 +54,14 @@ export class Block {
   }
 
   hasRoom(length: number): boolean {
-    return this.count < blockLines && this.#usedBytes + length <= this.#bytes.length
+    return this.entryCount < blockLines && this.#usedBytes + length <= this.#bytes.length
   }
 
   addLine(source: number, bytes: Uint8Array, prefixLength: number, code: number): void {
     this.#bytes.set(bytes, this.#usedBytes)
     this.#usedBytes += bytes.length
-    this.lines++
-    this.levels[code] = (this.levels[code] ?? 0) + 1
+    this.lineCount++
+    this.levelCounts[code] = (this.levelCounts[code] ?? 0) + 1
     this.#addEntry(source, prefixLength, code)
   }
 
@@ -78,16 +78,16 @@ export class Block {
   }
 
   source(seq: number): number {
-    return this.#sources[seq - this.first] ?? 0
+    return this.#sources[seq - this.firstSeq] ?? 0
   }
 
   code(seq: number): number {
-    return this.#codes[seq - this.first] ?? 0
+    return this.#codes[seq - this.firstSeq] ?? 0
   }
 
   /** Returns the line without its timestamp. */
   text(seq: number): Buffer {
-    const index = seq - this.first
+    const index = seq - this.firstSeq
     return this.#bytes.subarray(
       this.#startOffset(index) + (this.#prefixLengths[index] ?? 0),
       this.#endOffsets[index],
@@ -96,7 +96,7 @@ export class Block {
 
   /** Returns the line's timestamp prefix, or an empty string. */
   time(seq: number): string {
-    const index = seq - this.first
+    const index = seq - this.firstSeq
     const begin = this.#startOffset(index)
     const length = this.#prefixLengths[index] ?? 0
     // The prefix includes a trailing space.
@@ -108,10 +108,10 @@ export class Block {
   }
 
   #addEntry(source: number, prefixLength: number, code: number): void {
-    this.#endOffsets[this.count] = this.#usedBytes
-    this.#sources[this.count] = source
-    this.#prefixLengths[this.count] = prefixLength
-    this.#codes[this.count] = code
-    this.count++
+    this.#endOffsets[this.entryCount] = this.#usedBytes
+    this.#sources[this.entryCount] = source
+    this.#prefixLengths[this.entryCount] = prefixLength
+    this.#codes[this.entryCount] = code
+    this.entryCount++
   }
 }

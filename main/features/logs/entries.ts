@@ -38,8 +38,8 @@ export class EntryRenderer {
   readonly #store: LineStore
   #previousFrame = new Map<number, RenderedLine>()
   #currentFrame = new Map<number, RenderedLine>()
-  #lengthLeft = maxFrameLength
-  #bytesLeft = parseBytesPerFrame
+  #remainingLength = maxFrameLength
+  #remainingBytes = parseBytesPerFrame
   #isComplete = true
 
   constructor(store: LineStore) {
@@ -49,8 +49,8 @@ export class EntryRenderer {
   beginFrame(): void {
     this.#previousFrame = this.#currentFrame
     this.#currentFrame = new Map()
-    this.#lengthLeft = maxFrameLength
-    this.#bytesLeft = parseBytesPerFrame
+    this.#remainingLength = maxFrameLength
+    this.#remainingBytes = parseBytesPerFrame
     this.#isComplete = true
   }
 
@@ -72,10 +72,10 @@ export class EntryRenderer {
 
   #toLogLine(block: Block, seq: number, { isContext, isMatch }: EntryOptions): PodLogLine {
     const bytes = block.text(seq)
-    const maxLength = this.#lengthLeft > 0 ? maxLineLength : shortLineLength
+    const maxLength = this.#remainingLength > 0 ? maxLineLength : shortLineLength
     const line = this.#getRenderedLine(seq, bytes, maxLength)
     const text = truncate(line.visible.text, maxLength)
-    this.#lengthLeft -= text.length
+    this.#remainingLength -= text.length
     const fields = maxLength === maxLineLength ? this.#getFields(line, bytes) : null
     return {
       type: 'line',
@@ -118,11 +118,11 @@ export class EntryRenderer {
   /** Reserves part of the frame's parsing budget. Always succeeds for short lines. */
   #tryReserve(bytes: number): boolean {
     if (bytes <= maxBytesForLength(shortLineLength)) return true
-    if (this.#bytesLeft <= 0) {
+    if (this.#remainingBytes <= 0) {
       this.#isComplete = false
       return false
     }
-    this.#bytesLeft -= bytes
+    this.#remainingBytes -= bytes
     return true
   }
 }

@@ -30,13 +30,13 @@ export async function* exportLog(
 ): AsyncGenerator<string> {
   const { store } = session
   const snapshot = store.snapshot()
-  const seqs = options.isFiltered ? session.view.all() : null
+  const seqs = options.isFiltered ? session.view.allSeqs() : null
   const marks = collectMarks(session, snapshot)
   const names = options.hasSources ? session.sourceNames() : null
   let text =
-    snapshot.dropped === 0
+    snapshot.droppedLines === 0
       ? ''
-      : `# ${pluralize(snapshot.dropped, 'earlier line was', 'earlier lines were')} dropped because the log buffer was full.\n`
+      : `# ${pluralize(snapshot.droppedLines, 'earlier line was', 'earlier lines were')} dropped because the log buffer was full.\n`
   for (const { block, seq } of iterateEntries(snapshot, seqs)) {
     if (block.code(seq) === markCode) text += `# ${marks.get(seq) ?? ''}\n`
     else {
@@ -54,31 +54,31 @@ export async function* exportLog(
 }
 
 /** Copies the marker texts, which could be evicted while the file is being written. */
-function collectMarks({ store }: LogSession, { blocks, end }: StoreSnapshot): ReadonlyMap<number, string> {
+function collectMarks({ store }: LogSession, { blocks, endSeq }: StoreSnapshot): ReadonlyMap<number, string> {
   const marks = new Map<number, string>()
   for (const block of blocks) {
-    if (block.lines === block.count) continue
-    for (let seq = block.first; seq < Math.min(end, block.end); seq++)
+    if (block.lineCount === block.entryCount) continue
+    for (let seq = block.firstSeq; seq < Math.min(endSeq, block.endSeq); seq++)
       if (block.code(seq) === markCode) marks.set(seq, store.markAt(seq)?.text ?? '')
   }
   return marks
 }
 
 function* iterateEntries(
-  { blocks, end }: StoreSnapshot,
+  { blocks, endSeq: end }: StoreSnapshot,
   seqs: readonly number[] | null,
 ): Generator<{ readonly block: Block; readonly seq: number }> {
   let index = 0
   for (const block of blocks) {
-    const last = Math.min(end, block.end)
+    const endSeq = Math.min(end, block.endSeq)
     if (seqs === null) {
-      for (let seq = block.first; seq < last; seq++) yield { block, seq }
+      for (let seq = block.firstSeq; seq < endSeq; seq++) yield { block, seq }
       continue
     }
     for (; index < seqs.length; index++) {
       const seq = seqs[index] ?? end
-      if (seq >= last) break
-      if (seq >= block.first) yield { block, seq }
+      if (seq >= endSeq) break
+      if (seq >= block.firstSeq) yield { block, seq }
     }
   }
 }
@@ -98,7 +98,7 @@ function formatLine(
 export function getClipboardText(session: LogSession, start: number, count: number): string {
   const lines: string[] = []
   let length = 0
-  for (const seq of session.view.range(start, count)) {
+  for (const seq of session.view.seqsInRange(start, count)) {
     const block = session.store.block(seq)
     const line =
       block.code(seq) === markCode
@@ -113,7 +113,7 @@ export function getClipboardText(session: LogSession, start: number, count: numb
 
 /** Returns null if the line has been evicted. */
 export function getFullLine({ store }: LogSession, seq: number): string | null {
-  if (seq < store.first || seq >= store.end) return null
+  if (seq < store.firstSeq || seq >= store.endSeq) return null
   const block = store.block(seq)
   if (block.code(seq) === markCode) return store.markAt(seq)?.text ?? null
   return decodeLine(block.text(seq), maxLineBytes).text.slice(0, maxTextLength)

@@ -53,7 +53,7 @@ class FakeKubeletLog {
     for (const response of this.#openResponses) response.destroy()
   }
 
-  get followers(): number {
+  get openStreamCount(): number {
     return this.#openResponses.size
   }
 
@@ -148,7 +148,7 @@ function follow(record = running, options: Partial<LogOptions> = {}): Follower {
   return follower
 }
 
-const status =
+const statusResponse =
   (code: number, message: string, headers = {}) =>
   (response: ServerResponse) =>
     void json(response, code, { kind: 'Status', message, code }, headers)
@@ -156,7 +156,7 @@ const status =
 const waitFor = (assertion: () => void): Promise<void> =>
   vi.waitFor(assertion, { timeout: 20_000, interval: 5 })
 const waitForLines = (...expected: readonly string[]) => waitFor(() => expect(lines).toEqual(expected))
-const waitForConnection = () => waitFor(() => expect(log.followers).toBe(1))
+const waitForConnection = () => waitFor(() => expect(log.openStreamCount).toBe(1))
 
 describe('after a disconnect', () => {
   it('resumes without duplicates, but keeps identical lines', async () => {
@@ -307,7 +307,7 @@ describe('when a container exits', () => {
     log.write('a')
     const activeFollower = follow()
     await waitForLines('a')
-    log.queuedResponses.push(...Array(5).fill(status(404, 'pods "web" not found')))
+    log.queuedResponses.push(...Array(5).fill(statusResponse(404, 'pods "web" not found')))
     log.disconnect()
     await waitFor(() => expect(reason).toContain('not found'))
     activeFollower.update(null, 'uid-1')
@@ -319,7 +319,7 @@ describe('when a container exits', () => {
     log.write('a')
     const activeFollower = follow()
     await waitForLines('a')
-    log.queuedResponses.push(status(404, 'pods "web" not found'))
+    log.queuedResponses.push(statusResponse(404, 'pods "web" not found'))
     log.disconnect()
     await waitFor(() => expect(reason).toContain('not found'))
     log.lines = []
@@ -343,7 +343,7 @@ describe('when a container exits', () => {
 describe('error responses', () => {
   it('honors Retry-After on a 429', async () => {
     log.write('a')
-    log.queuedResponses.push(status(429, 'too many requests', { 'retry-after': '1' }))
+    log.queuedResponses.push(statusResponse(429, 'too many requests', { 'retry-after': '1' }))
     const startedAt = performance.now()
     follow()
     await waitFor(() => expect(phase).toBe('retrying'))
@@ -354,7 +354,7 @@ describe('error responses', () => {
 
   it('waits for a container to start', async () => {
     log.queuedResponses.push(
-      status(400, 'container "app" in pod "web" is waiting to start: ContainerCreating'),
+      statusResponse(400, 'container "app" in pod "web" is waiting to start: ContainerCreating'),
     )
     follow()
     await waitFor(() =>
@@ -369,7 +369,7 @@ describe('error responses', () => {
 
   it('reports an unreachable kubelet and retries', async () => {
     log.queuedResponses.push(
-      status(
+      statusResponse(
         500,
         'Get "https://10.0.0.7:10250/containerLogs/a/web/app?follow=true": dial tcp 10.0.0.7:10250: i/o timeout',
       ),
@@ -382,7 +382,7 @@ describe('error responses', () => {
 
   it("fails with the server's message on a 403", async () => {
     log.queuedResponses.push(
-      status(403, 'pods "web" is forbidden: User "jane" cannot get resource "pods/log"'),
+      statusResponse(403, 'pods "web" is forbidden: User "jane" cannot get resource "pods/log"'),
     )
     follow()
     await done
@@ -420,8 +420,8 @@ describe('error responses', () => {
 })
 
 it('does not leak listeners while a waiting container receives updates', async () => {
-  const added = vi.spyOn(EventTarget.prototype, 'addEventListener')
-  const removed = vi.spyOn(EventTarget.prototype, 'removeEventListener')
+  const addListener = vi.spyOn(EventTarget.prototype, 'addEventListener')
+  const removeListener = vi.spyOn(EventTarget.prototype, 'removeEventListener')
   const waiting = { ...running, run: null, isRunning: false, waitingReason: 'CrashLoopBackOff' }
   const activeFollower = follow(waiting)
   for (let update = 0; update < 500; update++) {
@@ -431,10 +431,10 @@ it('does not leak listeners while a waiting container receives updates', async (
   }
   activeFollower.close()
   await done
-  const leaked = added.mock.calls.length - removed.mock.calls.length
+  const leakedCount = addListener.mock.calls.length - removeListener.mock.calls.length
   vi.restoreAllMocks()
   // The server's sockets add a few listeners.
-  expect(leaked).toBeLessThan(100)
+  expect(leakedCount).toBeLessThan(100)
 })
 
 it('closes the connection and cancels waits on close', async () => {
@@ -443,6 +443,6 @@ it('closes the connection and cancels waits on close', async () => {
   await waitForConnection()
   activeFollower.close()
   await done
-  await waitFor(() => expect(log.followers).toBe(0))
+  await waitFor(() => expect(log.openStreamCount).toBe(0))
   expect(session.wakeups.listenerCount).toBe(0)
 })

@@ -50,7 +50,7 @@ const maxDrainAttempts = 5
  */
 export class Follower {
   readonly #options: FollowerOptions
-  readonly #times = new TimestampParser()
+  readonly #timestampParser = new TimestampParser()
   readonly #abortController = new AbortController()
   #record: ContainerRecord | null
   #uid: string
@@ -58,7 +58,7 @@ export class Follower {
   #wake: () => void = () => undefined
   /** Ends the current wait unconditionally. */
   #stopWaiting: () => void = () => undefined
-  readonly #seen = new SeenLines()
+  readonly #seenLines = new SeenLines()
   #delays: Generator<number, never>
   /** Whether the backoff has advanced since the last line. */
   #hasWaited = false
@@ -113,7 +113,7 @@ export class Follower {
     while (!this.#isClosed) {
       const run = await this.#waitForStart()
       if (run === null) return
-      this.#seen.newRun()
+      this.#seenLines.newRun()
       if (!(await this.#followRun(run, query))) return
       if (!(await this.#waitForNextRun(run))) return
       query = {}
@@ -173,16 +173,16 @@ export class Follower {
     for (let tries = 0; tries < maxDrainAttempts && !this.#isClosed; tries++) {
       const record = this.#record
       if (record === null) break
-      const isSame = this.#uid === run.uid && record.run === run.restartCount
+      const isSameRun = this.#uid === run.uid && record.run === run.restartCount
       const isPrevious = this.#uid === run.uid && record.run === run.restartCount + 1
-      if (!isSame && !isPrevious) break
+      if (!isSameRun && !isPrevious) break
       const result = await this.#read(
         { ...this.#getResumeQuery(initialQuery), previous: isPrevious || undefined },
         true,
       )
       if (result.type === 'closed') return false
       if (result.type === 'ended') {
-        this.#hasPossibleGap = this.#seen.hasGap
+        this.#hasPossibleGap = this.#seenLines.hasGap
         break
       }
       if (classifyLogError(result.error, this.#options.source).type === 'fatal') break
@@ -242,7 +242,7 @@ export class Follower {
   }
 
   #getResumeQuery(initialQuery: LogQuery): LogQuery {
-    const from = this.#seen.resumeFrom
+    const from = this.#seenLines.resumeFrom
     if (from !== null) return { sinceTime: new Date(from * 1000).toISOString().replace('.000Z', 'Z') }
     // No lines yet. Resume from the first response, since `tailLines` could skip lines written since.
     if (initialQuery.tailLines === undefined || Number.isNaN(this.#openedAt)) return initialQuery
@@ -252,7 +252,7 @@ export class Follower {
   async #read(query: LogQuery, flushPartialLine: boolean): Promise<ReadLogResult> {
     const { session, slicer, source, tail } = this.#options
     const input = this.#isTailDone ? null : (tail?.input ?? null)
-    this.#seen.resume()
+    this.#seenLines.resume()
     this.#setPhase(this.#hasPossibleGap ? 'retrying' : 'connecting', this.#lastError)
     const result = await readLog({
       session,
@@ -270,23 +270,23 @@ export class Follower {
       pause: () => input?.waitForSpace() ?? Promise.resolve(),
     })
     if (result.type === 'lost') this.#hasPossibleGap = true
-    if (result.type === 'ended' && !this.#seen.hasGap) this.#hasPossibleGap = false
+    if (result.type === 'ended' && !this.#seenLines.hasGap) this.#hasPossibleGap = false
     return result
   }
 
   #handleLine(bytes: Buffer, truncatedBytes: number, input: TailInput | null): void {
     const { source, sink } = this.#options
-    const time = this.#times.read(bytes)
+    const time = this.#timestampParser.read(bytes)
     const warning =
       time.prefixLength === 0 ? describeInlineError(bytes.toString('utf8', 0, 1000), source) : null
     if (warning !== null) {
       this.#addMark(warning, 'warning')
       return
     }
-    const kind = this.#seen.add(bytes, time)
+    const kind = this.#seenLines.add(bytes, time)
     if (kind === 'repeat') return
     if (kind === 'gap') {
-      this.#addMark(this.#seen.takeWarning() || gapMessage, 'warning')
+      this.#addMark(this.#seenLines.takeWarning() || gapMessage, 'warning')
       this.#hasPossibleGap = false
     }
     this.#lastMark = ''

@@ -5,17 +5,17 @@ import { toSearchText } from './decodeLine.ts'
 import type { LineStore } from './lineStore.ts'
 import { NumberList } from './numberList.ts'
 import type { Selection } from './selection.ts'
-import { Stride } from './stride.ts'
+import { ClockThrottle } from './stride.ts'
 
 /** Finds search matches in a selection incrementally, yielding to the event loop. */
 export class SearchHits {
   readonly #store: LineStore
   readonly #selection: Selection
-  readonly #matches: TextMatcher
+  readonly #matcher: TextMatcher
   readonly #slicer: Slicer
   readonly #onChange: () => void
   /** Sequence numbers of the matching entries. */
-  readonly #list = new NumberList()
+  readonly #hits = new NumberList()
   /** Entries below this number have been searched. */
   #position = 0
   #isRunning = false
@@ -28,13 +28,13 @@ export class SearchHits {
   constructor(
     store: LineStore,
     selection: Selection,
-    matches: TextMatcher,
+    matcher: TextMatcher,
     slicer: Slicer,
     onChange: () => void,
   ) {
     this.#store = store
     this.#selection = selection
-    this.#matches = matches
+    this.#matcher = matcher
     this.#slicer = slicer
     this.#onChange = onChange
     this.advance()
@@ -42,28 +42,28 @@ export class SearchHits {
 
   /** Falls back to the visible text if the entry has not been searched yet. */
   has(seq: number, visibleText: string): boolean {
-    if (seq >= this.#position) return this.#matches(visibleText)
-    const index = this.#list.lowerBound(seq)
-    return index < this.#list.length && this.#list.at(index) === seq
+    if (seq >= this.#position) return this.#matcher(visibleText)
+    const index = this.#hits.lowerBound(seq)
+    return index < this.#hits.length && this.#hits.at(index) === seq
   }
 
   countBelow(seq: number): number {
-    return this.#list.lowerBound(seq)
+    return this.#hits.lowerBound(seq)
   }
 
   /** Returns the nearest match starting at `from`, or null. Waits for the search to cover that range. */
   async find(from: number, limit: number, isBackward: boolean, signal: AbortSignal): Promise<number | null> {
     // Do not wait for lines that arrive later.
-    const end = Math.min(limit, this.#store.end)
+    const end = Math.min(limit, this.#store.endSeq)
     signal.addEventListener('abort', this.#wake)
     try {
       for (;;) {
         this.#dropEvicted()
         const isSearched = this.#position >= (isBackward ? Math.min(from + 1, end) : end)
-        const found = this.#nearest(from, isBackward)
-        const isFound = found !== null && found < limit
+        const hitSeq = this.#findNearest(from, isBackward)
+        const isFound = hitSeq !== null && hitSeq < limit
         if ((isFound && !isBackward) || isSearched || this.#isClosed || signal.aborted)
-          return isFound ? found : null
+          return isFound ? hitSeq : null
         await new Promise<void>(resolve => this.#waiters.push(resolve))
       }
     } finally {
@@ -95,7 +95,7 @@ export class SearchHits {
 
   #searchSlice(): void {
     const end = this.#selection.position
-    const stride = new Stride()
+    const throttle = new ClockThrottle()
     for (let index = this.#selection.lowerBound(this.#position); index < this.#selection.length; index++) {
       const seq = this.#selection.at(index)
       const block = this.#store.block(seq)
@@ -103,19 +103,19 @@ export class SearchHits {
       // Context lines do not count as matches.
       const isLine = block.code(seq) !== markCode && !this.#selection.isContext(index)
       const bytes = block.text(seq)
-      if (isLine && this.#matches(toSearchText(bytes))) this.#list.push(seq)
-      if (stride.shouldCheckClock(bytes.length) && this.#slicer.shouldYield()) return
+      if (isLine && this.#matcher(toSearchText(bytes))) this.#hits.push(seq)
+      if (throttle.shouldCheckClock(bytes.length) && this.#slicer.shouldYield()) return
     }
     this.#position = end
   }
 
-  #nearest(from: number, isBackward: boolean): number | null {
-    const index = isBackward ? this.#list.lowerBound(from + 1) - 1 : this.#list.lowerBound(from)
-    return index >= 0 && index < this.#list.length ? this.#list.at(index) : null
+  #findNearest(from: number, isBackward: boolean): number | null {
+    const index = isBackward ? this.#hits.lowerBound(from + 1) - 1 : this.#hits.lowerBound(from)
+    return index >= 0 && index < this.#hits.length ? this.#hits.at(index) : null
   }
 
   #dropEvicted(): void {
-    this.#list.dropBelow(this.#store.first)
-    this.#position = Math.max(this.#position, this.#store.first)
+    this.#hits.dropBelow(this.#store.firstSeq)
+    this.#position = Math.max(this.#position, this.#store.firstSeq)
   }
 }

@@ -15,14 +15,14 @@ const maxLineBytes = 32 * 1024
 /** Samples JSON log lines to find their most common keys. */
 export class LineKeys {
   readonly #counts = new Map<string, number>()
-  #lines = 0
+  #lineCount = 0
   #cachedTop: readonly string[] | null = []
 
   /** @param prefixLength length of the timestamp at the start of `bytes` */
   sample(bytes: Buffer, prefixLength: number): void {
     if (bytes[prefixLength] !== openBrace || bytes.length > maxLineBytes) return
-    this.#lines++
-    if (this.#lines > initialSampleSize && this.#lines % sampleInterval !== 0) return
+    this.#lineCount++
+    if (this.#lineCount > initialSampleSize && this.#lineCount % sampleInterval !== 0) return
     for (const key of Object.keys(jsonFields(bytes.toString('utf8', prefixLength), parseLimits) ?? {})) {
       const count = this.#counts.get(key)
       if (key.length > maxKeyLength || (count === undefined && this.#counts.size >= maxTrackedKeys)) continue

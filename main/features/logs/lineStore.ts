@@ -25,14 +25,14 @@ export class LineStore {
   readonly #limits: StoreLimits
   /** Oldest first. */
   readonly #blocks: Block[] = []
-  #lines = 0
+  #lineCount = 0
   #bytes = 0
-  #first = 0
-  readonly levels = new Uint32Array(8)
+  #firstSeq = 0
+  readonly levelCounts = new Uint32Array(8)
   readonly #marks = new Map<number, MarkContent>()
   /** Keyed by sequence number. */
   readonly #truncatedBytes = new Map<number, number>()
-  dropped = 0
+  droppedLines = 0
   /** Includes evicted lines. */
   totalLines = 0
 
@@ -41,17 +41,17 @@ export class LineStore {
   }
 
   /** Sequence number of the oldest buffered entry. */
-  get first(): number {
-    return this.#first
+  get firstSeq(): number {
+    return this.#firstSeq
   }
 
   /** Sequence number of the next entry. */
-  get end(): number {
-    return this.#blocks.at(-1)?.end ?? this.#first
+  get endSeq(): number {
+    return this.#blocks.at(-1)?.endSeq ?? this.#firstSeq
   }
 
-  get lines(): number {
-    return this.#lines
+  get lineCount(): number {
+    return this.#lineCount
   }
 
   get bytes(): number {
@@ -64,18 +64,18 @@ export class LineStore {
    */
   addLine(source: number, bytes: Uint8Array, prefixLength: number, truncatedBytes = 0): void {
     const block = this.#getWritableBlock(bytes.length)
-    if (truncatedBytes > 0) this.#truncatedBytes.set(block.end, truncatedBytes)
+    if (truncatedBytes > 0) this.#truncatedBytes.set(block.endSeq, truncatedBytes)
     const code = detectLevelCode(bytes, prefixLength)
     block.addLine(source, bytes, prefixLength, code)
-    this.levels[code] = (this.levels[code] ?? 0) + 1
-    this.#lines++
+    this.levelCounts[code] = (this.levelCounts[code] ?? 0) + 1
+    this.#lineCount++
     this.totalLines++
-    if (this.#lines > this.#limits.lines) this.#evictOldest()
+    if (this.#lineCount > this.#limits.lines) this.#evictOldest()
   }
 
   addMark(mark: MarkContent): void {
     const block = this.#getWritableBlock(0)
-    this.#marks.set(block.end, mark)
+    this.#marks.set(block.endSeq, mark)
     block.addMark(mark.source ?? allSources)
   }
 
@@ -94,17 +94,22 @@ export class LineStore {
     let high = this.#blocks.length - 1
     while (low < high) {
       const middle = (low + high + 1) >>> 1
-      if ((this.#blocks[middle]?.first ?? 0) <= seq) low = middle
+      if ((this.#blocks[middle]?.firstSeq ?? 0) <= seq) low = middle
       else high = middle - 1
     }
-    const found = this.#blocks[low]
-    if (found === undefined) throw new RangeError(`no entry ${seq}`)
-    return found
+    const block = this.#blocks[low]
+    if (block === undefined) throw new RangeError(`no entry ${seq}`)
+    return block
   }
 
   /** The returned blocks stay readable even if they are evicted later. */
   snapshot(): StoreSnapshot {
-    return { blocks: [...this.#blocks], first: this.#first, end: this.end, dropped: this.dropped }
+    return {
+      blocks: [...this.#blocks],
+      firstSeq: this.#firstSeq,
+      endSeq: this.endSeq,
+      droppedLines: this.droppedLines,
+    }
   }
 
   #getWritableBlock(length: number): Block {
@@ -115,7 +120,7 @@ export class LineStore {
       last.seal()
       this.#bytes += last.size
     }
-    const block = new Block(this.end, Math.max(length, blockBytes))
+    const block = new Block(this.endSeq, Math.max(length, blockBytes))
     this.#bytes += block.size
     this.#blocks.push(block)
     while (this.#bytes > this.#limits.bytes && this.#blocks.length > 1) this.#evictOldest()
@@ -126,20 +131,21 @@ export class LineStore {
     const block = this.#blocks.length > 1 ? this.#blocks.shift() : undefined
     if (block === undefined) return
     this.#bytes -= block.size
-    this.#lines -= block.lines
-    this.dropped += block.lines
-    this.#first = block.end
-    for (const [code, count] of block.levels.entries()) this.levels[code] = (this.levels[code] ?? 0) - count
-    deleteKeysBelow(this.#marks, this.#first)
-    deleteKeysBelow(this.#truncatedBytes, this.#first)
+    this.#lineCount -= block.lineCount
+    this.droppedLines += block.lineCount
+    this.#firstSeq = block.endSeq
+    for (const [code, count] of block.levelCounts.entries())
+      this.levelCounts[code] = (this.levelCounts[code] ?? 0) - count
+    deleteKeysBelow(this.#marks, this.#firstSeq)
+    deleteKeysBelow(this.#truncatedBytes, this.#firstSeq)
   }
 }
 
 export interface StoreSnapshot {
   readonly blocks: readonly Block[]
-  readonly first: number
-  readonly end: number
-  readonly dropped: number
+  readonly firstSeq: number
+  readonly endSeq: number
+  readonly droppedLines: number
 }
 
 /** Relies on the keys being inserted in ascending order. */

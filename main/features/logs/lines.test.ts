@@ -111,25 +111,27 @@ describe('LineStore', () => {
       3,
     ])
     expect(store.markAt(1)?.text).toBe('a gap')
-    expect([store.first, store.end, store.lines, store.totalLines]).toEqual([0, 3, 2, 2])
+    expect([store.firstSeq, store.endSeq, store.lineCount, store.totalLines]).toEqual([0, 3, 2, 2])
   })
 
   it('evicts the oldest blocks at the byte limit and counts dropped lines', () => {
     const store = new LineStore({ bytes: 4 * 1024 * 1024, lines: 1_000_000 })
     for (let line = 0; line < 100_000; line++) addLine(store, `line ${line} ${'x'.repeat(100)}`)
     expect(store.bytes).toBeLessThanOrEqual(4 * 1024 * 1024)
-    expect(store.lines + store.dropped).toBe(100_000)
-    expect(store.dropped).toBeGreaterThan(50_000)
-    expect(store.first).toBe(store.dropped)
-    expect(store.block(store.first).text(store.first).toString()).toMatch(new RegExp(`^line ${store.first} `))
+    expect(store.lineCount + store.droppedLines).toBe(100_000)
+    expect(store.droppedLines).toBeGreaterThan(50_000)
+    expect(store.firstSeq).toBe(store.droppedLines)
+    expect(store.block(store.firstSeq).text(store.firstSeq).toString()).toMatch(
+      new RegExp(`^line ${store.firstSeq} `),
+    )
     expect(store.block(99_999).text(99_999).toString()).toMatch(/^line 99999 /)
-    expect([...store.levels].reduce((sum, count) => sum + count)).toBe(store.lines)
+    expect([...store.levelCounts].reduce((sum, count) => sum + count)).toBe(store.lineCount)
   })
 
   it('enforces the line limit and stores a line of the maximum length', () => {
     const store = new LineStore({ bytes: 64 * 1024 * 1024, lines: 10_000 })
     for (let line = 0; line < 30_000; line++) addLine(store, 'x')
-    expect(store.lines).toBeLessThanOrEqual(10_000)
+    expect(store.lineCount).toBeLessThanOrEqual(10_000)
     addLine(store, 'y'.repeat(1024 * 1024))
     expect(store.block(30_000).text(30_000)).toHaveLength(1024 * 1024)
   })
@@ -137,10 +139,10 @@ describe('LineStore', () => {
   it('keeps a snapshot readable after eviction', () => {
     const store = new LineStore({ bytes: 64 * 1024 * 1024, lines: 5000 })
     for (let line = 0; line < 5000; line++) addLine(store, `line ${line}`)
-    const { blocks, first } = store.snapshot()
+    const { blocks, firstSeq } = store.snapshot()
     for (let line = 0; line < 20_000; line++) addLine(store, 'later')
-    expect(store.first).toBeGreaterThan(first)
-    expect(blocks[0]?.text(first).toString()).toBe(`line ${first}`)
+    expect(store.firstSeq).toBeGreaterThan(firstSeq)
+    expect(blocks[0]?.text(firstSeq).toString()).toBe(`line ${firstSeq}`)
   })
 })
 

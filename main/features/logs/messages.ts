@@ -51,11 +51,11 @@ function noPreviousLogMessage({ pod, container }: ContainerRef): string {
   return `No previous logs for container ${container} in Pod ${pod}. The container has not restarted, or the node removed the log.`
 }
 
-const unreachableKubelet =
+const networkErrorPattern =
   /dial tcp|connection refused|i\/o timeout|no route to host|x509|tls:|deadline exceeded|EOF/
 
 function explainKubeletError(error: AppErrorBody, { pod }: ContainerRef): AppErrorBody {
-  if (!/containerLogs|kubelet|:10250/.test(error.message) || !unreachableKubelet.test(error.message))
+  if (!/containerLogs|kubelet|:10250/.test(error.message) || !networkErrorPattern.test(error.message))
     return error
   return {
     ...error,

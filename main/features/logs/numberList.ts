@@ -15,10 +15,10 @@ export class NumberList {
 
   push(value: number): void {
     const position = this.#offset + this.#length
-    const chunk = Math.floor(position / chunkLength)
-    if (chunk === this.#chunks.length) this.#chunks.push(new Float64Array(chunkLength))
-    const last = this.#chunks[chunk]
-    if (last !== undefined) last[position % chunkLength] = value
+    const chunkIndex = Math.floor(position / chunkLength)
+    if (chunkIndex === this.#chunks.length) this.#chunks.push(new Float64Array(chunkLength))
+    const lastChunk = this.#chunks[chunkIndex]
+    if (lastChunk !== undefined) lastChunk[position % chunkLength] = value
     this.#length++
   }
 
@@ -37,10 +37,10 @@ export class NumberList {
     const count = this.lowerBound(value)
     this.#offset += count
     this.#length -= count
-    const chunks = Math.floor(this.#offset / chunkLength)
-    if (chunks > 0) {
-      this.#chunks = this.#chunks.slice(chunks)
-      this.#offset -= chunks * chunkLength
+    const emptyChunkCount = Math.floor(this.#offset / chunkLength)
+    if (emptyChunkCount > 0) {
+      this.#chunks = this.#chunks.slice(emptyChunkCount)
+      this.#offset -= emptyChunkCount * chunkLength
     }
     return count
   }

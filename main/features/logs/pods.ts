@@ -1,4 +1,4 @@
-import { createFactStoreFactory, type FactStore } from '#main/cluster/live/index.ts'
+import { defineSummaryStore, type SummaryStore } from '#main/cluster/live/index.ts'
 import type { StoreFactory } from '#main/cluster/watch/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
 import { type Fields, fieldsOf, isMapping, type KubeObject, objectsAt, stringOf } from '#shared/kube/index.ts'
@@ -33,7 +33,7 @@ export interface PodRecord {
 }
 
 /** A watch store that keeps only the Pod fields needed to follow logs. */
-export const podStoreFactory: StoreFactory<FactStore<PodRecord>> = createFactStoreFactory(
+export const podStoreFactory: StoreFactory<SummaryStore<PodRecord>> = defineSummaryStore(
   'objects',
   ({ object }) => (object === null ? null : toPodRecord(object)),
 )
@@ -110,9 +110,11 @@ function willRestart(
   termination: Termination | null,
 ): boolean {
   if (podPolicy === 'Never' && containerPolicy === '') return false
-  const failed = termination !== null && termination.exitCode !== 0
-  if (isInit) return failed
-  return (containerPolicy || podPolicy) === 'OnFailure' ? failed : (containerPolicy || podPolicy) === 'Always'
+  const hasFailed = termination !== null && termination.exitCode !== 0
+  if (isInit) return hasFailed
+  return (containerPolicy || podPolicy) === 'OnFailure'
+    ? hasFailed
+    : (containerPolicy || podPolicy) === 'Always'
 }
 
 function parseTermination(value: unknown): Termination | null {

@@ -30,7 +30,7 @@ export type ReadLogResult =
   | { readonly type: 'lost'; readonly error: AppErrorBody }
   | { readonly type: 'closed' }
 
-const pods = { group: '', version: 'v1', resource: 'pods' }
+const podResource = { group: '', version: 'v1', resource: 'pods' }
 
 /** Streams one `GET pods/log` response. Expected errors are returned, not thrown. */
 export async function readLog(options: ReadLogOptions): Promise<ReadLogResult> {
@@ -40,7 +40,7 @@ export async function readLog(options: ReadLogOptions): Promise<ReadLogResult> {
   try {
     response = await session.request({
       method: 'GET',
-      path: resourcePath(pods, { namespace, name: pod, subresource: 'log' }),
+      path: resourcePath(podResource, { namespace, name: pod, subresource: 'log' }),
       query: { ...query, container, timestamps: true },
       accept: 'application/json, */*',
       idleTimeout: null,

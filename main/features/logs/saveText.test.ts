@@ -47,11 +47,13 @@ it('never overwrites an existing file', async () => {
 })
 
 it('cleans up after a failure', async () => {
-  const failing = async function* (): AsyncGenerator<string> {
+  const failingChunks = async function* (): AsyncGenerator<string> {
     yield 'first chunk'
     throw new Error('read failed')
   }
-  await expect(save(path.join(folder, 'a.log'), failing())).rejects.toThrow('Cannot save the log: read failed')
+  await expect(save(path.join(folder, 'a.log'), failingChunks())).rejects.toThrow(
+    'Cannot save the log: read failed',
+  )
   expect(await readdir(folder)).toEqual([])
 })
 

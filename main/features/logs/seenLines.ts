@@ -22,16 +22,16 @@ export class SeenLines {
   #expected: Map<number, number> | null = null
   #lastHash = 0
   /** Timestamp of the first line. Resuming can return older lines, which are dropped. */
-  #first: LineTime | null = null
+  #firstTime: LineTime | null = null
   #hasOverlap = true
   /** Whether any line has been received since the container last started. */
-  #isInRun = false
+  #hasRunLines = false
   /** Explains why deduplication is unreliable, or empty. */
   #warning = ''
 
   /** The `sinceTime` to resume from, in epoch seconds. Null until a timestamped line arrives. */
   get resumeFrom(): number | null {
-    return this.#last === null || !this.#isInRun ? null : this.#last.second - 1
+    return this.#last === null || !this.#hasRunLines ? null : this.#last.second - 1
   }
 
   /**
@@ -39,8 +39,8 @@ export class SeenLines {
    * as part of the previous run.
    */
   newRun(): void {
-    this.#isInRun = false
-    this.#first = null
+    this.#hasRunLines = false
+    this.#firstTime = null
     this.#hasOverlap = true
   }
 
@@ -56,7 +56,7 @@ export class SeenLines {
       }
     }
     this.#expected = expected
-    this.#hasOverlap = !this.#isInRun
+    this.#hasOverlap = !this.#hasRunLines
   }
 
   /**
@@ -72,17 +72,17 @@ export class SeenLines {
         if (count === 1) this.#expected.delete(hash)
         else this.#expected.set(hash, count - 1)
         if (hash === this.#lastHash) this.#hasOverlap = true
-        this.#isInRun = true
+        this.#hasRunLines = true
         if (this.#expected.size === 0) this.#expected = null
         return 'repeat'
       }
-      if (this.#first !== null && isBefore(time, this.#first)) return 'repeat'
+      if (this.#firstTime !== null && isBefore(time, this.#firstTime)) return 'repeat'
     }
     const isGap = !this.#hasOverlap
     this.#hasOverlap = true
     if (time.prefixLength > 0) {
-      this.#first ??= time
-      this.#isInRun = true
+      this.#firstTime ??= time
+      this.#hasRunLines = true
       this.#storeHash(hash, time.second)
     }
     return isGap ? 'gap' : 'new'

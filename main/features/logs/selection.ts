@@ -5,7 +5,7 @@ import { type Block, levelName, markCode } from './block.ts'
 import { toSearchText } from './decodeLine.ts'
 import type { LineStore } from './lineStore.ts'
 import { NumberList } from './numberList.ts'
-import { Stride } from './stride.ts'
+import { ClockThrottle } from './stride.ts'
 
 /** The entries that pass a filter, computed incrementally. */
 export interface Selection {
@@ -40,27 +40,27 @@ export function createSelection(
 
 class UnfilteredSelection implements Selection {
   readonly #store: LineStore
-  readonly #initialFirst: number
+  readonly #initialSeq: number
 
   constructor(store: LineStore) {
     this.#store = store
-    this.#initialFirst = store.first
+    this.#initialSeq = store.firstSeq
   }
 
   get length(): number {
-    return this.#store.end - this.#store.first
+    return this.#store.endSeq - this.#store.firstSeq
   }
 
   get evictedCount(): number {
-    return this.#store.first - this.#initialFirst
+    return this.#store.firstSeq - this.#initialSeq
   }
 
   get position(): number {
-    return this.#store.end
+    return this.#store.endSeq
   }
 
   at(index: number): number {
-    return this.#store.first + index
+    return this.#store.firstSeq + index
   }
 
   isContext(): boolean {
@@ -68,7 +68,7 @@ class UnfilteredSelection implements Selection {
   }
 
   lowerBound(seq: number): number {
-    return Math.max(0, seq - this.#store.first)
+    return Math.max(0, seq - this.#store.firstSeq)
   }
 
   advance(): void {
@@ -99,7 +99,7 @@ class FilteredSelection implements Selection {
     this.#slicer = slicer
     this.#onChange = onChange
     this.#context = new ContextLines(filter.contextLines)
-    this.#position = store.first
+    this.#position = store.firstSeq
     this.advance()
   }
 
@@ -125,7 +125,7 @@ class FilteredSelection implements Selection {
 
   advance(): void {
     this.#dropEvicted()
-    if (!this.#isRunning && this.#position < this.#store.end) void this.#run()
+    if (!this.#isRunning && this.#position < this.#store.endSeq) void this.#run()
   }
 
   close(): void {
@@ -135,10 +135,10 @@ class FilteredSelection implements Selection {
   /** Filters pending entries, one time slice per event loop iteration. */
   async #run(): Promise<void> {
     this.#isRunning = true
-    while (!this.#isClosed && this.#position < this.#store.end) {
-      const before = this.#list.length
+    while (!this.#isClosed && this.#position < this.#store.endSeq) {
+      const previousLength = this.#list.length
       this.#filterSlice()
-      if (this.#list.length !== before) this.#onChange()
+      if (this.#list.length !== previousLength) this.#onChange()
       await this.#slicer.pause()
       this.#dropEvicted()
     }
@@ -147,20 +147,20 @@ class FilteredSelection implements Selection {
   }
 
   #filterSlice(): void {
-    const stride = new Stride()
-    while (this.#position < this.#store.end) {
+    const throttle = new ClockThrottle()
+    while (this.#position < this.#store.endSeq) {
       const block = this.#store.block(this.#position)
-      const end = block.end
+      const end = block.endSeq
       while (this.#position < end) {
         const seq = this.#position++
         this.#filterEntry(block, seq)
-        if (stride.shouldCheckClock(block.text(seq).length) && this.#slicer.shouldYield()) return
+        if (throttle.shouldCheckClock(block.text(seq).length) && this.#slicer.shouldYield()) return
       }
     }
   }
 
   #dropEvicted(): void {
-    const first = this.#store.first
+    const first = this.#store.firstSeq
     this.evictedCount += this.#list.dropBelow(first * 2)
     if (this.#position >= first) return
     this.#position = first
@@ -168,13 +168,13 @@ class FilteredSelection implements Selection {
   }
 
   #filterEntry(block: Block, seq: number): void {
-    const { hidden } = this.#filter
-    if (hidden.size > 0 && hidden.has(block.source(seq))) return
+    const { hiddenSources } = this.#filter
+    if (hiddenSources.size > 0 && hiddenSources.has(block.source(seq))) return
     if (block.code(seq) === markCode) {
       this.#context.dropBefore(seq)
       this.#list.push(seq * 2)
     } else if (this.#matches(block, seq)) {
-      for (const before of this.#context.addMatch()) this.#list.push(before * 2 + 1)
+      for (const contextSeq of this.#context.addMatch()) this.#list.push(contextSeq * 2 + 1)
       this.#list.push(seq * 2)
     } else if (this.#context.addNonMatch(seq)) this.#list.push(seq * 2 + 1)
   }

@@ -2,7 +2,7 @@ import type { ViewDependencies } from '#main/cluster/live/index.ts'
 import type { Slicer } from '#main/cluster/watch/index.ts'
 import type { Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import type { Contract, LogView, OpenState, ParamsOf, PodLogFrame } from '#shared/ipc/index.ts'
+import type { Contract, LogView, ParamsOf, PodLogFrame, StreamSource } from '#shared/ipc/index.ts'
 import { LineKeys } from './keys.ts'
 import { LineStore, type StoreLimits } from './lineStore.ts'
 import { LineRate } from './rate.ts'
@@ -18,7 +18,7 @@ export interface SessionDependencies extends ViewDependencies {
   readonly limits: StoreLimits
   /** Snapshot logs are static and cannot be followed. */
   readonly isSnapshot: (context: string) => boolean
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 /** Faster updates would be unreadable, and rendering competes with reading for CPU. */
@@ -30,7 +30,7 @@ const openRetryMs = 500
 const rateIntervalMs = 1000
 
 /** A log session, with its sources, line buffer and view. */
-export class LogSession implements OpenState<{ readonly view: LogView }, PodLogFrame> {
+export class LogSession implements StreamSource<{ readonly view: LogView }, PodLogFrame> {
   readonly store: LineStore
   readonly view: LinesView
   readonly #params: FollowParams
@@ -41,12 +41,12 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
   readonly #timers = new Map<string, Timer>()
   #targets: TargetPods | null = null
   #sources: Sources | null = null
-  #problem: AppErrorBody | null = null
+  #openError: AppErrorBody | null = null
   #notifiedAt = Number.NEGATIVE_INFINITY
   #isChanged = true
   #isClosed = false
   /** Lines received in the current event loop iteration. */
-  #newLines = 0
+  #newLineCount = 0
   #isAdvancing = false
 
   /** @throws AppError `invalid` for an invalid filter or search */
@@ -68,10 +68,10 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
     if (rate > 0) this.#scheduleOnce('rate', rateIntervalMs, () => this.#markChanged())
     return {
       sources: this.#sources?.list ?? [],
-      problems: this.#problems(),
+      problems: this.#collectProblems(),
       ...this.view.render(),
-      buffered: this.store.lines,
-      dropped: this.store.dropped,
+      bufferedCount: this.store.lineCount,
+      droppedCount: this.store.droppedLines,
       bytes: this.store.bytes,
       rate,
       keys: this.#keys.top,
@@ -106,13 +106,13 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
   }
 
   #open(): void {
-    const { contexts, watches, clock, random, slicer, isSnapshot, onBug } = this.#deps
+    const { contexts, watches, clock, random, slicer, isSnapshot, onInternalError } = this.#deps
     const { context, target, options } = this.#params
     try {
       const api = contexts.get(context)
-      this.#problem = null
+      this.#openError = null
       this.#sources = new Sources({
-        ...{ api, clock, random, slicer, onBug },
+        ...{ api, clock, random, slicer, onInternalError },
         options: isSnapshot(context) ? { ...options, follow: false } : options,
         onLine: (source, { bytes, time, truncatedBytes }) =>
           this.#addLine(source, bytes, time.prefixLength, truncatedBytes),
@@ -128,7 +128,7 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
       schedulePodSync()
     } catch (error) {
       if (!isAppError(error)) throw error
-      this.#problem = error.body
+      this.#openError = error.body
       this.#scheduleOnce('open', openRetryMs, () => this.#open())
     }
     this.#markChanged()
@@ -139,15 +139,15 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
     this.#markChanged()
   }
 
-  #problems(): readonly AppErrorBody[] {
-    const openErrors = this.#problem === null ? [] : [this.#problem]
+  #collectProblems(): readonly AppErrorBody[] {
+    const openErrors = this.#openError === null ? [] : [this.#openError]
     return [...openErrors, ...(this.#targets?.problems ?? []), ...(this.#sources?.problems ?? [])]
   }
 
   #addLine(source: number, bytes: Buffer, prefixLength: number, truncatedBytes: number): void {
     this.store.addLine(source, bytes, prefixLength, truncatedBytes)
     this.#keys.sample(bytes, prefixLength)
-    this.#newLines++
+    this.#newLineCount++
     this.#advance()
   }
 
@@ -158,8 +158,8 @@ export class LogSession implements OpenState<{ readonly view: LogView }, PodLogF
     setImmediate(() => {
       this.#isAdvancing = false
       if (this.#isClosed) return
-      this.#rate.add(this.#newLines, this.#deps.clock.elapsed())
-      this.#newLines = 0
+      this.#rate.add(this.#newLineCount, this.#deps.clock.elapsed())
+      this.#newLineCount = 0
       this.view.advance()
       this.#markChanged()
     })

@@ -13,7 +13,7 @@ import { createTestContext, json, openTestSession, TestServer } from '#test/supp
 import { type PodRecord, toPodRecord } from './pods.ts'
 import { Sources } from './sources.ts'
 
-const running = { state: { running: {} }, restartCount: 0 }
+const runningStatus = { state: { running: {} }, restartCount: 0 }
 
 function pod(
   name: string,
@@ -31,13 +31,13 @@ function pod(
     spec: { containers: containers.map(container => ({ name: container })), ...overrides.spec },
     status: {
       phase: 'Running',
-      containerStatuses: containers.map(container => ({ name: container, ...running })),
+      containerStatuses: containers.map(container => ({ name: container, ...runningStatus })),
       ...overrides.status,
     },
   }
 }
 
-const options: LogOptions = {
+const defaultOptions: LogOptions = {
   containers: null,
   isAll: false,
   follow: true,
@@ -96,11 +96,11 @@ function createSources(overrides: Partial<LogOptions> = {}): void {
     clock: { ...systemClock, elapsed: () => systemClock.elapsed() / 10 },
     random: () => 0,
     slicer: new Slicer(),
-    options: { ...options, ...overrides },
+    options: { ...defaultOptions, ...overrides },
     onLine: (source, { bytes, time }) => lines.push([source, bytes.toString('utf8', time.prefixLength)]),
     onMark: ({ text }) => marks.push(text),
     onChange: () => undefined,
-    onBug: error => expect.unreachable(String(error)),
+    onInternalError: error => expect.unreachable(String(error)),
   })
   sources = instance
   closeAll = () => {
@@ -111,7 +111,8 @@ function createSources(overrides: Partial<LogOptions> = {}): void {
 }
 
 const syncPods = (...pods: readonly KubeObject[]): void => sources.sync(pods.map(toPodRecord))
-const names = (): readonly string[] => sources.list.map(({ pod: name, container }) => `${name}/${container}`)
+const sourceNames = (): readonly string[] =>
+  sources.list.map(({ pod: name, container }) => `${name}/${container}`)
 const waitFor = (assertion: () => void): Promise<void> =>
   vi.waitFor(assertion, { timeout: 20_000, interval: 10 })
 const lineAt = (second: number, text: string): string =>
@@ -127,9 +128,9 @@ describe('containers', () => {
     status: {
       initContainerStatuses: [
         { name: 'prepare', restartCount: 0, state: { terminated: { exitCode: 0 } } },
-        { name: 'mesh', ...running },
+        { name: 'mesh', ...runningStatus },
       ],
-      ephemeralContainerStatuses: [{ name: 'debug', ...running }],
+      ephemeralContainerStatuses: [{ name: 'debug', ...runningStatus }],
     },
   })
 
@@ -144,7 +145,7 @@ describe('containers', () => {
   ])('%s', (_label, overrides, expected) => {
     createSources(overrides)
     syncPods(multiContainerPod)
-    expect(names()).toEqual(expected)
+    expect(sourceNames()).toEqual(expected)
   })
 })
 
@@ -159,7 +160,7 @@ it('merges initial lines by timestamp and emits later lines as they arrive', asy
   const [first] = openResponses
   first?.write(lineAt(2, 'late'))
   await waitFor(() => expect(lines.at(-1)?.[1]).toBe('late'))
-  expect(sources.list.map(({ pod: name, phase, lines: count }) => [name, phase, count])).toEqual([
+  expect(sources.list.map(({ pod: name, phase, lineCount: count }) => [name, phase, count])).toEqual([
     ['gone', 'failed', 0],
     ['one', 'live', expect.any(Number)],
     ['two', 'live', expect.any(Number)],

@@ -16,7 +16,7 @@ const maxListed = 500
 interface Source extends Pick<LogSource, 'id' | 'namespace' | 'pod' | 'container' | 'kind'> {
   phase: LogSource['phase']
   reason: AppErrorBody | undefined
-  lines: number
+  lineCount: number
   uid: string
   /** Null until following starts. */
   follower: Follower | null
@@ -36,7 +36,7 @@ export interface SourcesOptions {
   readonly onLine: (source: number, line: TailLine) => void
   readonly onMark: (mark: Pick<LogMark, 'source' | 'text' | 'tone'>) => void
   readonly onChange: () => void
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 interface Candidate {
@@ -93,8 +93,8 @@ export class Sources {
     for (const [key, source] of this.#sources) this.#update(source, candidates.get(key))
     const hasStarted = this.#hasStarted
     const pending = [...candidates.values()].filter(({ key }) => !this.#sources.has(key)).sort(byPriority)
-    const followed = [...this.#sources.values()].filter(({ phase }) => !isFinished(phase)).length
-    const freeSlots = Math.max(0, maxFollowed - followed)
+    const activeCount = [...this.#sources.values()].filter(({ phase }) => !isFinished(phase)).length
+    const freeSlots = Math.max(0, maxFollowed - activeCount)
     this.#skippedCount = Math.max(0, pending.length - freeSlots)
     // Assign IDs in name order, because the order of the Pod list is arbitrary.
     const added = pending.slice(0, freeSlots).sort(byName)
@@ -137,7 +137,7 @@ export class Sources {
     }
     const merge = new TailMerge(clock, slicer, (source, tailLine) => {
       const entry = this.#byId.get(source)
-      if (entry !== undefined) entry.lines++
+      if (entry !== undefined) entry.lineCount++
       onLine(source, tailLine)
     })
     this.#merge = merge
@@ -145,7 +145,7 @@ export class Sources {
     for (const candidate of added)
       this.#addSource(candidate, started.includes(candidate) ? { merge, merged: merged.promise } : null)
     merge.run().then(merged.resolve, (error: unknown) => {
-      this.#options.onBug(error)
+      this.#options.onInternalError(error)
       merged.resolve()
     })
   }
@@ -159,7 +159,7 @@ export class Sources {
       kind: container.kind,
       phase: 'connecting',
       reason: undefined,
-      lines: 0,
+      lineCount: 0,
       uid: pod.uid,
       follower: null,
     }
@@ -179,7 +179,7 @@ export class Sources {
       tail: tail === null ? null : { input: tail.merge.add(id), merged: tail.merged },
       sink: {
         onLine: (bytes, time, truncatedBytes) => {
-          source.lines++
+          source.lineCount++
           this.#options.onLine(id, { bytes, time, truncatedBytes })
         },
         onMark: (text, tone) => this.#options.onMark({ source: id, text, tone }),
@@ -198,7 +198,7 @@ export class Sources {
 
   #handleFailure(source: Source, error: unknown): void {
     if (this.#isClosed) return
-    this.#options.onBug(error)
+    this.#options.onInternalError(error)
     source.phase = 'failed'
     source.reason = {
       kind: 'internal',
@@ -256,6 +256,6 @@ function byName(a: Candidate, b: Candidate): number {
 
 /** Running containers first, then those of the newest Pods. */
 function byPriority(a: Candidate, b: Candidate): number {
-  const running = Number(b.container.isRunning) - Number(a.container.isRunning)
-  return running || b.pod.createdAt - a.pod.createdAt
+  const runningOrder = Number(b.container.isRunning) - Number(a.container.isRunning)
+  return runningOrder || b.pod.createdAt - a.pod.createdAt
 }

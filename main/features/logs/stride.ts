@@ -2,7 +2,7 @@ const linesPerCheck = 32
 const bytesPerCheck = 32 * 1024
 
 /** Limits how often a hot loop reads the clock, by line count or, for long lines, by bytes. */
-export class Stride {
+export class ClockThrottle {
   #lines = 0
   #bytes = 0
 

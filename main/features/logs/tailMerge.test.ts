@@ -25,9 +25,9 @@ async function fill(input: TailInput, length: number): Promise<number> {
 }
 
 it('merges lines in timestamp order', async () => {
-  const out: [number, number][] = []
+  const emitted: [number, number][] = []
   const merge = new TailMerge(systemClock, new Slicer(), (source, { time }) =>
-    out.push([source, time.second]),
+    emitted.push([source, time.second]),
   )
   const [a, b] = [merge.add(0), merge.add(1)]
   const done = merge.run()
@@ -36,7 +36,7 @@ it('merges lines in timestamp order', async () => {
   a.end()
   b.end()
   await done
-  expect(out).toEqual([
+  expect(emitted).toEqual([
     [0, 1],
     [1, 2],
     [1, 3],
@@ -54,15 +54,15 @@ it.each([
 ])('pauses an input of %d-byte lines at 1 MB or 2,000 lines', async (length, capacity) => {
   const emit = vi.fn()
   const merge = new TailMerge(systemClock, new Slicer(), emit)
-  const [full, silent] = [merge.add(0), merge.add(1)]
+  const [fullInput, idleInput] = [merge.add(0), merge.add(1)]
   const done = merge.run()
-  expect(await fill(full, length)).toBe(capacity)
+  expect(await fill(fullInput, length)).toBe(capacity)
   expect(emit).not.toHaveBeenCalled()
-  const spaceAvailable = full.waitForSpace()
-  silent.end()
+  const spaceAvailable = fullInput.waitForSpace()
+  idleInput.end()
   // Resolves once all buffered lines have been emitted.
   await spaceAvailable
   expect(emit).toHaveBeenCalledTimes(capacity)
-  full.end()
+  fullInput.end()
   await done
 })

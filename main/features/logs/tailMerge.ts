@@ -53,12 +53,12 @@ export class TailMerge {
   /** Resolves when all inputs have ended and been drained. */
   async run(): Promise<void> {
     while (!this.#isClosed) {
-      const open = this.#inputs.filter(input => !input.isDone)
-      if (open.length === 0) return
+      const inputs = this.#inputs.filter(input => !input.isDone)
+      if (inputs.length === 0) return
       const now = this.#clock.elapsed()
-      const pending = open.filter(input => input.isEmpty && now - input.lastActivityAt < idleTimeoutMs)
-      if (pending.length > 0 || open.every(input => input.isEmpty)) await this.#waitForInput()
-      else this.#emitBatch(open)
+      const pending = inputs.filter(input => input.isEmpty && now - input.lastActivityAt < idleTimeoutMs)
+      if (pending.length > 0 || inputs.every(input => input.isEmpty)) await this.#waitForInput()
+      else this.#emitBatch(inputs)
       if (this.#slicer.shouldYield()) await this.#slicer.pause()
     }
   }
@@ -70,10 +70,10 @@ export class TailMerge {
   }
 
   /** Emits lines in timestamp order until an input runs empty. */
-  #emitBatch(open: readonly Input[]): void {
+  #emitBatch(inputs: readonly Input[]): void {
     for (let count = 0; count < 200; count++) {
       let earliest: Input | null = null
-      for (const input of open) {
+      for (const input of inputs) {
         if (input.isEmpty) continue
         if (earliest === null || isEarlier(input.head, earliest.head)) earliest = input
       }

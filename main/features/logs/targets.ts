@@ -1,5 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { FactStore } from '#main/cluster/live/index.ts'
+import type { SummaryStore } from '#main/cluster/live/index.ts'
 import type { ObjectWatch, SharedWatch, Watches } from '#main/cluster/watch/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
@@ -24,15 +24,15 @@ export interface TargetPodsOptions {
 export class TargetPods {
   readonly #target: LogTarget
   readonly #options: TargetPodsOptions
-  #owner: ObjectWatch | null = null
-  #pods: {
-    readonly share: SharedWatch<FactStore<PodRecord>>
+  #ownerWatch: ObjectWatch | null = null
+  #podWatch: {
+    readonly share: SharedWatch<SummaryStore<PodRecord>>
     readonly stop: () => void
     readonly key: string
   } | null = null
   #problem: AppErrorBody | null = null
   /** Set when a single Pod is polled because watching is forbidden. */
-  #polled: PodRecord | null = null
+  #polledPod: PodRecord | null = null
   #timer: Timer | null = null
   readonly #abortController = new AbortController()
 
@@ -46,16 +46,16 @@ export class TargetPods {
 
   /** True once the initial Pod list has loaded. */
   get isSynced(): boolean {
-    return this.#pods?.share.isSynced === true || this.#polled !== null
+    return this.#podWatch?.share.isSynced === true || this.#polledPod !== null
   }
 
   get pods(): readonly PodRecord[] {
-    if (this.#polled !== null) return [this.#polled]
-    return [...(this.#pods?.share.store.facts.values() ?? [])]
+    if (this.#polledPod !== null) return [this.#polledPod]
+    return [...(this.#podWatch?.share.store.summaries.values() ?? [])]
   }
 
   get problems(): readonly AppErrorBody[] {
-    const watchError = this.#polled === null ? errorOf(this.#pods?.share.phase.get()) : null
+    const watchError = this.#polledPod === null ? errorOf(this.#podWatch?.share.phase.get()) : null
     return [this.#problem, watchError].filter(problem => problem !== null)
   }
 
@@ -63,13 +63,13 @@ export class TargetPods {
     this.#abortController.abort()
     this.#timer?.cancel()
     this.#releasePods()
-    this.#owner?.release()
-    this.#owner = null
+    this.#ownerWatch?.release()
+    this.#ownerWatch = null
   }
 
   #watchPods(namespace: string, labelSelector: string, fieldSelector: string): void {
     const key = [namespace, labelSelector, fieldSelector].join('|')
-    if (this.#pods?.key === key) return
+    if (this.#podWatch?.key === key) return
     this.#releasePods()
     const target = { resource: podResource, namespace, labelSelector, fieldSelector }
     const share = this.#options.watches.share(this.#options.api, target, podStoreFactory)
@@ -80,13 +80,13 @@ export class TargetPods {
         this.#options.onChange()
       }),
     ]
-    this.#pods = { share, key, stop: () => stops.forEach(stop => void stop()) }
+    this.#podWatch = { share, key, stop: () => stops.forEach(stop => void stop()) }
   }
 
   #releasePods(): void {
-    this.#pods?.stop()
-    this.#pods?.share.release()
-    this.#pods = null
+    this.#podWatch?.stop()
+    this.#podWatch?.share.release()
+    this.#podWatch = null
   }
 
   #watchOwner({ resource, namespace, name }: ObjectRef): void {
@@ -96,7 +96,7 @@ export class TargetPods {
       this.#syncOwner(watch, name)
       this.#options.onChange()
     }
-    this.#owner = watch
+    this.#ownerWatch = watch
     watch.subscribe(handleChange)
     handleChange()
   }
@@ -122,10 +122,10 @@ export class TargetPods {
     if (target.type !== 'object' || !isPod(target.ref) || this.#timer !== null) return
     const read = async (): Promise<void> => {
       try {
-        this.#polled = toPodRecord(await this.#options.api.get(target.ref, this.#abortController.signal))
+        this.#polledPod = toPodRecord(await this.#options.api.get(target.ref, this.#abortController.signal))
       } catch (error) {
         if (!isAppError(error)) throw error
-        if (error.body.kind === 'gone') this.#polled = null
+        if (error.body.kind === 'gone') this.#polledPod = null
       }
       if (this.#abortController.signal.aborted) return
       this.#options.onChange()

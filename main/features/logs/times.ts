@@ -1,4 +1,4 @@
-const zero = 0x30
+const asciiZero = 0x30
 const maxTimestampLength = 48
 
 /** A line's timestamp, from the node's clock. */
@@ -16,7 +16,7 @@ const noTimestamp: LineTime = { prefixLength: 0, second: 0, nanosecond: 0 }
 export class TimestampParser {
   /** The cached hour as the number YYYYMMDDHH, and its start in epoch seconds. */
   #hourKey = -1
-  #hour = 0
+  #hourStart = 0
 
   /** Parses the kubelet's RFC 3339 prefix, such as `2026-01-02T03:04:05.123Z`. The fraction is optional. */
   read(bytes: Uint8Array): LineTime {
@@ -27,13 +27,13 @@ export class TimestampParser {
     const second = parseDigits(bytes, 14, 2) * 60 + parseDigits(bytes, 17, 2)
     if (!Number.isFinite(key) || !Number.isFinite(second)) return noTimestamp
     if (key !== this.#hourKey) this.#cacheHour(key, bytes)
-    return this.#parseSuffix(bytes, this.#hour + second)
+    return this.#parseSuffix(bytes, this.#hourStart + second)
   }
 
   #cacheHour(key: number, bytes: Uint8Array): void {
     this.#hourKey = key
     const day = [parseDigits(bytes, 0, 4), parseDigits(bytes, 5, 2) - 1, parseDigits(bytes, 8, 2)] as const
-    this.#hour = Date.UTC(day[0], day[1], day[2], parseDigits(bytes, 11, 2)) / 1000
+    this.#hourStart = Date.UTC(day[0], day[1], day[2], parseDigits(bytes, 11, 2)) / 1000
   }
 
   /** Parses the fraction (0x2e is `.`), the zone (0x5a `Z`, 0x2b `+`, 0x2d `-`) and the trailing space. */
@@ -43,7 +43,7 @@ export class TimestampParser {
     if (bytes[index] === 0x2e) {
       let scale = 100_000_000
       for (index++; isDigit(bytes[index]); index++) {
-        nanosecond += ((bytes[index] ?? zero) - zero) * scale
+        nanosecond += ((bytes[index] ?? asciiZero) - asciiZero) * scale
         scale = Math.floor(scale / 10)
       }
     }
@@ -64,7 +64,7 @@ export class TimestampParser {
 }
 
 function isDigit(byte: number | undefined): boolean {
-  return byte !== undefined && byte >= zero && byte <= 0x39
+  return byte !== undefined && byte >= asciiZero && byte <= 0x39
 }
 
 /** Returns NaN if any byte is not a digit. */
@@ -73,7 +73,7 @@ function parseDigits(bytes: Uint8Array, from: number, count: number): number {
   for (let index = from; index < from + count; index++) {
     const byte = bytes[index]
     if (!isDigit(byte)) return Number.NaN
-    value = value * 10 + ((byte ?? zero) - zero)
+    value = value * 10 + ((byte ?? asciiZero) - asciiZero)
   }
   return value
 }

@@ -17,7 +17,7 @@ const emptyFilter: LogFilter = {
   hidden: [],
   around: 0,
 }
-const createView = (overrides: Partial<LogView> = {}, filter: Partial<LogFilter> = {}): LogView => ({
+const viewOptions = (overrides: Partial<LogView> = {}, filter: Partial<LogFilter> = {}): LogView => ({
   window: { start: 'end', count: 10 },
   filter: { ...emptyFilter, ...filter },
   search: null,
@@ -51,7 +51,7 @@ function setUp(limits = { bytes: 64 * 1024 * 1024, lines: 500_000 }) {
   const store = new LineStore(limits)
   const slicer = new CountingSlicer()
   const onChange = vi.fn()
-  const view = new LinesView(store, createView(), slicer, onChange)
+  const view = new LinesView(store, viewOptions(), slicer, onChange)
   const addLine = (text: string, source = 0): void => store.addLine(source, Buffer.from(text), 0)
   const texts = (): readonly string[] => view.render().entries.map(({ text }) => text)
   const waitForTotal = (total: number) =>
@@ -62,7 +62,7 @@ function setUp(limits = { bytes: 64 * 1024 * 1024, lines: 500_000 }) {
 describe('a filter', () => {
   it('matches by text, level, field and source, and keeps markers', async () => {
     const { store, view, addLine, texts, waitForTotal } = setUp()
-    view.update(createView({}, { text: 'keep' }))
+    view.update(viewOptions({}, { text: 'keep' }))
     addLine('keep 1')
     addLine('drop')
     store.addMark({ source: 0, text: 'marker', tone: 'warning' })
@@ -70,22 +70,22 @@ describe('a filter', () => {
     view.advance()
     await waitForTotal(3)
     expect(texts()).toEqual(['keep 1', 'marker', 'keep 2'])
-    view.update(createView({}, { hidden: [1] }))
+    view.update(viewOptions({}, { hidden: [1] }))
     await waitForTotal(3)
     expect(texts()).toEqual(['keep 1', 'drop', 'marker'])
     addLine('{"level":"error","a":{"b":"c"}}')
-    view.update(createView({}, { levels: ['error'] }))
+    view.update(viewOptions({}, { levels: ['error'] }))
     await waitForTotal(2)
-    view.update(createView({}, { fields: [{ key: 'a.b', how: 'is', value: 'c' }] }))
+    view.update(viewOptions({}, { fields: [{ key: 'a.b', how: 'is', value: 'c' }] }))
     await waitForTotal(2)
-    view.update(createView({}, { levels: ['none'], text: 'drop' }))
+    view.update(viewOptions({}, { levels: ['none'], text: 'drop' }))
     await waitForTotal(2)
   })
 
   it('includes context lines around matches', async () => {
     const { view, addLine, waitForTotal } = setUp()
     for (let line = 0; line < 100; line++) addLine(`line ${line}`)
-    view.update(createView({}, { text: 'line 50', around: 2 }))
+    view.update(viewOptions({}, { text: 'line 50', around: 2 }))
     await waitForTotal(5)
     expect(
       view.render().entries.map(entry => [entry.text, entry.type === 'line' && entry.isContext]),
@@ -108,9 +108,9 @@ describe('a filter', () => {
       if (!isDone) setImmediate(countTurn)
     }
     setImmediate(countTurn)
-    view.update(createView({}, { text: 'took 29[0-9] ms', isPattern: true }))
+    view.update(viewOptions({}, { text: 'took 29[0-9] ms', isPattern: true }))
     expect(view.render().total).toBeLessThan(6660)
-    view.update(createView({}, { text: 'took 7 ms' }))
+    view.update(viewOptions({}, { text: 'took 7 ms' }))
     await waitForTotal(667)
     isDone = true
     expect(turns).toBeGreaterThan(2)
@@ -118,8 +118,8 @@ describe('a filter', () => {
   })
 
   it.each([
-    ['a filter', createView({}, { text: 'x+y', isPattern: true })],
-    ['a search', createView({ search: search('nothing') })],
+    ['a filter', viewOptions({}, { text: 'x+y', isPattern: true })],
+    ['a search', viewOptions({ search: search('nothing') })],
   ])('%s checks the time budget after each long line', async (_label, request) => {
     const { view, slicer, addLine } = setUp()
     for (let line = 0; line < 100; line++) addLine('x'.repeat(64_000))
@@ -131,7 +131,7 @@ describe('a filter', () => {
   it('rejects an invalid pattern without changing the view', async () => {
     const { view, addLine, texts } = setUp()
     addLine('a')
-    expect(() => view.update(createView({}, { text: '(', isPattern: true }))).toThrow(
+    expect(() => view.update(viewOptions({}, { text: '(', isPattern: true }))).toThrow(
       'Invalid regular expression',
     )
     expect(texts()).toEqual(['a'])
@@ -143,13 +143,13 @@ describe('a window', () => {
     const { store, view, addLine, texts } = setUp({ bytes: 64 * 1024 * 1024, lines: 10_000 })
     for (let line = 0; line < 9000; line++) addLine(`line ${line}`)
     expect(texts().at(-1)).toBe('line 8999')
-    view.update(createView({ window: { start: 5000, count: 3 } }))
+    view.update(viewOptions({ window: { start: 5000, count: 3 } }))
     expect(texts()).toEqual(['line 5000', 'line 5001', 'line 5002'])
     for (let line = 9000; line < 13_000; line++) addLine(`line ${line}`)
     view.advance()
-    expect(store.dropped).toBeGreaterThan(0)
+    expect(store.droppedLines).toBeGreaterThan(0)
     expect(texts()).toEqual(['line 5000', 'line 5001', 'line 5002'])
-    expect(view.render().start).toBe(5000 - store.dropped)
+    expect(view.render().start).toBe(5000 - store.droppedLines)
     for (let line = 13_000; line < 30_000; line++) addLine(`line ${line}`)
     view.advance()
     expect(view.render().start).toBe(0)
@@ -158,11 +158,11 @@ describe('a window', () => {
   it('freezes while paused and counts new lines', () => {
     const { view, addLine, texts } = setUp()
     for (let line = 0; line < 20; line++) addLine(`line ${line}`)
-    view.update(createView({ isPaused: true }))
+    view.update(viewOptions({ isPaused: true }))
     for (let line = 20; line < 30; line++) addLine(`line ${line}`)
     view.advance()
     expect([texts().at(-1), view.render().pausedLines, view.render().total]).toEqual(['line 19', 10, 20])
-    view.update(createView())
+    view.update(viewOptions())
     expect([texts().at(-1), view.render().pausedLines]).toEqual(['line 29', 0])
   })
 })
@@ -171,8 +171,8 @@ describe('a search', () => {
   it('counts matches and finds them in both directions', async () => {
     const { view, addLine } = setUp()
     for (let line = 0; line < 1000; line++) addLine(`line ${line}${line % 100 === 50 ? ' here' : ''}`)
-    view.update(createView({ search: search('HERE') }))
-    await expect.poll(() => view.render().hits).toBe(10)
+    view.update(viewOptions({ search: search('HERE') }))
+    await expect.poll(() => view.render().hitCount).toBe(10)
     const signal = new AbortController().signal
     const find = (from: number, isBackward: boolean) => view.find(from, isBackward, signal)
     expect(await find(-1, false)).toBe(50)
@@ -183,10 +183,10 @@ describe('a search', () => {
     expect(await find(949, true)).toBe(850)
     expect(await find(49, true)).toBeNull()
     expect(view.render().entries.every(entry => entry.type === 'line' && !entry.isHit)).toBe(true)
-    view.update(createView({ window: { start: 50, count: 1 }, search: search('here') }))
+    view.update(viewOptions({ window: { start: 50, count: 1 }, search: search('here') }))
     expect(view.render().entries[0]).toMatchObject({ isHit: true })
-    view.update(createView())
-    expect([view.render().hits, await find(-1, false)]).toEqual([null, null])
+    view.update(viewOptions())
+    expect([view.render().hitCount, await find(-1, false)]).toEqual([null, null])
   })
 
   it('stops immediately on abort', async () => {
@@ -194,7 +194,7 @@ describe('a search', () => {
     for (let line = 0; line < 1000; line++) addLine(`line ${line}`)
     const view = new LinesView(
       store,
-      createView({ search: search('line 999') }),
+      viewOptions({ search: search('line 999') }),
       new BlockedSlicer(),
       () => undefined,
     )
@@ -208,31 +208,31 @@ describe('a search', () => {
   it('waits for lines that have not been searched yet', async () => {
     const { view, addLine } = setUp()
     for (let line = 0; line < 100_000; line++) addLine(`line ${line}`)
-    view.update(createView({ search: search('line 99999') }))
+    view.update(viewOptions({ search: search('line 99999') }))
     expect(await view.find(-1, false, new AbortController().signal)).toBe(99_999)
   })
 })
 
 describe('long lines', () => {
   const longLine = (line: number): string => JSON.stringify({ line, text: 'x'.repeat(60_000), end: 'here' })
-  const wide = { window: { start: 'end' as const, count: 40 } }
+  const largeWindow = { window: { start: 'end' as const, count: 40 } }
 
   it('are parsed across several frames', async () => {
     const { view, onChange, addLine } = setUp()
     for (let line = 0; line < 40; line++) addLine(longLine(line))
-    view.update(createView(wide))
+    view.update(viewOptions(largeWindow))
     const countParsed = (): number =>
       view.render().entries.filter(entry => entry.type === 'line' && entry.fields !== null).length
-    let before = countParsed()
-    expect(before).toBeGreaterThan(0)
-    expect(before).toBeLessThan(15)
-    while (before < 40) {
+    let previousCount = countParsed()
+    expect(previousCount).toBeGreaterThan(0)
+    expect(previousCount).toBeLessThan(15)
+    while (previousCount < 40) {
       onChange.mockClear()
-      const current = countParsed()
-      expect(current).toBeGreaterThan(before)
-      expect(current - before).toBeLessThan(15)
-      before = current
-      if (current < 40) await expect.poll(() => onChange).toHaveBeenCalled()
+      const parsedCount = countParsed()
+      expect(parsedCount).toBeGreaterThan(previousCount)
+      expect(parsedCount - previousCount).toBeLessThan(15)
+      previousCount = parsedCount
+      if (parsedCount < 40) await expect.poll(() => onChange).toHaveBeenCalled()
     }
     const lengths = view
       .render()
@@ -243,8 +243,8 @@ describe('long lines', () => {
   it('match on text beyond the displayed part', async () => {
     const { view, addLine } = setUp()
     for (let line = 0; line < 40; line++) addLine(longLine(line))
-    view.update(createView({ ...wide, search: search('here') }))
-    await vi.waitFor(() => expect(view.render().hits).toBe(40), { timeout: 20_000 })
+    view.update(viewOptions({ ...largeWindow, search: search('here') }))
+    await vi.waitFor(() => expect(view.render().hitCount).toBe(40), { timeout: 20_000 })
     expect(view.render().entries.every(entry => entry.type === 'line' && entry.isHit)).toBe(true)
   })
 
@@ -253,7 +253,7 @@ describe('long lines', () => {
       const { view, addLine } = setUp()
       const request = { text: '(x+)+y', isPattern: true, isCaseSensitive: true }
       for (let line = 0; line < 60; line++) addLine(JSON.stringify({ text: 'x'.repeat(length) }))
-      view.update(createView({ window: { start: 'end', count: 60 }, search: request }))
+      view.update(viewOptions({ window: { start: 'end', count: 60 }, search: request }))
       const isFullyParsed = () =>
         view.render().entries.every(entry => entry.type === 'line' && entry.fields !== null)
       await vi.waitFor(() => expect(isFullyParsed()).toBe(true), { timeout: 20_000 })
@@ -296,7 +296,7 @@ describe('a line', () => {
   it('is shortened to keep a frame of 500 long lines small', () => {
     const { view, addLine } = setUp()
     for (let line = 0; line < 500; line++) addLine(JSON.stringify({ text: 'x'.repeat(20_000) }))
-    view.update(createView({ window: { start: 'end', count: 500 } }))
+    view.update(viewOptions({ window: { start: 'end', count: 500 } }))
     expect(JSON.stringify(view.render()).length).toBeLessThan(2_000_000)
   })
 })

@@ -6,7 +6,10 @@ import { SearchHits } from './hits.ts'
 import type { LineStore } from './lineStore.ts'
 import { createSelection, type Selection } from './selection.ts'
 
-export type ViewFrame = Pick<PodLogFrame, 'start' | 'entries' | 'total' | 'pending' | 'hits' | 'pausedLines'>
+export type ViewFrame = Pick<
+  PodLogFrame,
+  'start' | 'entries' | 'total' | 'pending' | 'hitCount' | 'pausedLines'
+>
 
 /** A window onto the filtered lines of a store. Pausing freezes its end. */
 export class LinesView {
@@ -78,26 +81,26 @@ export class LinesView {
       }),
     )
     if (!this.#renderer.isComplete) void this.#scheduleFrame()
-    const pending = Math.min(this.#visibleEnd, this.#store.end) - this.#selection.position
+    const pending = Math.min(this.#visibleEnd, this.#store.endSeq) - this.#selection.position
     return {
       start,
       entries,
       total,
       ...(pending > 0 ? { pending } : {}),
-      hits: hits === null ? null : hits.countBelow(this.#visibleEnd),
+      hitCount: hits === null ? null : hits.countBelow(this.#visibleEnd),
       pausedLines: this.#pausedAt === null ? 0 : this.#store.totalLines - this.#pausedAt.lines,
     }
   }
 
   /** Returns the sequence numbers for a range of filtered rows. */
-  range(start: number, count: number): readonly number[] {
+  seqsInRange(start: number, count: number): readonly number[] {
     const length = Math.max(0, Math.min(count, this.#total - start))
     return Array.from({ length }, (_, index) => this.#selection.at(start + index))
   }
 
   /** Returns the sequence numbers of all filtered rows. */
-  all(): readonly number[] {
-    return this.range(0, this.#total)
+  allSeqs(): readonly number[] {
+    return this.seqsInRange(0, this.#total)
   }
 
   /** Returns the row of the nearest search match. A negative `from` starts at the first or last row. */
@@ -152,14 +155,14 @@ export class LinesView {
   #updateWindow({ window, isPaused }: LogView): void {
     if (window.start !== 'end') this.#start = window.start + this.#selection.evictedCount
     if (!isPaused) this.#pausedAt = null
-    else this.#pausedAt ??= { seq: this.#store.end, lines: this.#store.totalLines }
+    else this.#pausedAt ??= { seq: this.#store.endSeq, lines: this.#store.totalLines }
   }
 }
 
 export function levelCounts(store: LineStore): PodLogFrame['levels'] {
   const counts: Partial<Record<LogLevelName | 'none', number>> = {}
   for (const [index, name] of (['none', ...logLevels] as const).entries()) {
-    const count = store.levels[index] ?? 0
+    const count = store.levelCounts[index] ?? 0
     if (count > 0) counts[name] = count
   }
   return counts

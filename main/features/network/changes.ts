@@ -22,7 +22,7 @@ export interface NetworkEffect extends Omit<ImpactEffect, 'causes'> {
 export interface NetworkChanges {
   readonly effects: readonly NetworkEffect[]
   readonly gaps: readonly string[]
-  readonly workloads: number
+  readonly workloadCount: number
 }
 
 const maxCauses = 30
@@ -37,8 +37,8 @@ export function computeNetworkChanges(
   changes: readonly PlannedChange[],
 ): NetworkChanges {
   const changed = changes.flatMap(({ before, after }) => after ?? before ?? [])
-  const replaced = new Set(changed.map(keyOf))
-  const unchanged = inputs.objects.filter(object => !replaced.has(keyOf(object)))
+  const changedKeys = new Set(changed.map(keyOf))
+  const unchanged = inputs.objects.filter(object => !changedKeys.has(keyOf(object)))
   const [before, after] = (['before', 'after'] as const).map(
     side =>
       new NetworkModel({
@@ -67,7 +67,7 @@ export function computeNetworkChanges(
     })),
     omittedCauses: Math.max(0, problems.length - maxCauses),
   }
-  const uncertain = connections.filter(({ isUncertain }) => isUncertain).length
+  const uncertainCount = connections.filter(({ isUncertain }) => isUncertain).length
   return {
     effects: [
       problemEffect,
@@ -76,13 +76,13 @@ export function computeNetworkChanges(
     ].filter(({ count }) => count > 0),
     gaps: [
       ...getIncompleteReasons(after),
-      ...(uncertain === 0
+      ...(uncertainCount === 0
         ? []
         : [
-            `The result for ${pluralize(uncertain, 'connection')} depends on the network plugin or on the individual Pod.`,
+            `The result for ${pluralize(uncertainCount, 'connection')} depends on the network plugin or on the individual Pod.`,
           ]),
     ],
-    workloads: after.workloads.length,
+    workloadCount: after.workloads.length,
   }
 }
 
@@ -104,9 +104,9 @@ function buildEffect(
   )
   const causes = [...groups].map(([key, group]) => {
     const [source = '', ports] = key.split('\n')
-    const others = group.map(change => (isEgress(change) ? change.to : change.from))
-    const workloads = others.flatMap(peer => ('cidr' in peer ? [] : peer))
-    const cidrs = others.flatMap(peer => ('cidr' in peer ? peer.cidr : []))
+    const peers = group.map(change => (isEgress(change) ? change.to : change.from))
+    const workloads = peers.flatMap(peer => ('cidr' in peer ? [] : peer))
+    const cidrs = peers.flatMap(peer => ('cidr' in peer ? peer.cidr : []))
     const peerLabels = [
       ...(workloads.length > 0 ? [pluralize(workloads.length, 'workload')] : []),
       ...(cidrs.length > 3 ? [pluralize(cidrs.length, 'address block')] : cidrs),

@@ -1,5 +1,5 @@
 import { mapState } from '#main/cluster/live/index.ts'
-import type { Impact, ImpactObject, OpenState } from '#shared/ipc/index.ts'
+import type { Impact, ImpactObject, StreamSource } from '#shared/ipc/index.ts'
 import { getSourceWarnings, isEqual, parseApiVersion, toRef } from '#shared/kube/index.ts'
 import { isNetworkPolicy, policyKinds } from '#shared/network/model.ts'
 import type { NetworkRef } from '#shared/network/refs.ts'
@@ -22,12 +22,12 @@ export function watchNetworkImpact(
   options: NetworkOptions,
   planned: PlannedChanges,
   notify: () => void,
-): OpenState<unknown, Impact> | null {
+): StreamSource<unknown, Impact> | null {
   const { context } = planned
-  const policies = planned.changes.filter(({ before, after }) =>
+  const policyChanges = planned.changes.filter(({ before, after }) =>
     [before, after].some(object => object !== null && isNetworkPolicy(object)),
   )
-  const changes = [...policies, ...planned.changes.filter(isRelabeling)]
+  const changes = [...policyChanges, ...planned.changes.filter(isRelabeling)]
   const dryRunGaps = planned.unknown
     .filter(step => policyKinds.some(({ kind }) => kind === step.kind))
     .map(({ title }) => `The request “${title}” has no dry run result, so its impact is unknown.`)
@@ -39,15 +39,15 @@ export function watchNetworkImpact(
   }
   const stream = openNetworkStream<NetworkChanges>(options, context, { changes }, notify)
   return mapState(stream, (state): Impact => {
-    const { effects = [], gaps = [], workloads = 0 }: Partial<NetworkChanges> = state.result ?? {}
-    const unreadable = getSourceWarnings(state.sources.filter(source => source.state !== 'loading'))
-    const allGaps = [...dryRunGaps, ...unreadable, ...gaps]
+    const { effects = [], gaps = [], workloadCount = 0 }: Partial<NetworkChanges> = state.result ?? {}
+    const sourceWarnings = getSourceWarnings(state.sources.filter(source => source.state !== 'loading'))
+    const allGaps = [...dryRunGaps, ...sourceWarnings, ...gaps]
     // Most label changes have nothing to do with the network.
-    const isUnrelated = policies.length + effects.length + allGaps.length === 0
+    const isUnrelated = policyChanges.length + effects.length + allGaps.length === 0
     return {
       state: state.result === null ? 'running' : isUnrelated ? 'none' : 'done',
-      checked: isUnrelated ? 0 : workloads,
-      total: isUnrelated ? 0 : workloads,
+      checked: isUnrelated ? 0 : workloadCount,
+      total: isUnrelated ? 0 : workloadCount,
       effects: effects.map(effect => ({
         ...effect,
         causes: effect.causes.map(cause => ({

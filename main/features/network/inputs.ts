@@ -4,12 +4,7 @@
  */
 
 import { LRUCache } from 'lru-cache'
-import {
-  createFactStoreFactory,
-  type KindWatch,
-  type LiveView,
-  type Sources,
-} from '#main/cluster/live/index.ts'
+import { defineSummaryStore, type KindWatch, type LiveView, type Sources } from '#main/cluster/live/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import { isBuiltInGroup, type KindName, kindInfo, kinds, primaryWorkloads } from '#shared/kinds/index.ts'
 import {
@@ -43,31 +38,33 @@ const workloadKinds = [
 ].map(kindInfo)
 
 /** Pods with the same owner are nearly identical, so they share common fields to save memory. */
-const lastFactsByOwner = new LRUCache<string, WorkloadInfo>({ max: 5000 })
+const lastSummariesByOwner = new LRUCache<string, WorkloadInfo>({ max: 5000 })
 
-function internFacts(facts: WorkloadInfo): WorkloadInfo {
-  if (facts.owner === null || facts.ref.kind !== 'Pod') return facts
-  const key = refId(facts.owner)
-  const last = lastFactsByOwner.get(key)
-  const { addresses, nodes } = facts.pod
-  const shared = last && { ref: facts.ref, owner: last.owner, pod: { ...last.pod, addresses, nodes } }
-  if (shared && isEqual([facts.owner, facts.pod], [shared.owner, shared.pod])) return shared
-  lastFactsByOwner.set(key, facts)
-  return facts
+function internSummaries(summaries: WorkloadInfo): WorkloadInfo {
+  if (summaries.owner === null || summaries.ref.kind !== 'Pod') return summaries
+  const key = refId(summaries.owner)
+  const previous = lastSummariesByOwner.get(key)
+  const { addresses, nodes } = summaries.pod
+  const interned = previous && {
+    ref: summaries.ref,
+    owner: previous.owner,
+    pod: { ...previous.pod, addresses, nodes },
+  }
+  if (interned && isEqual([summaries.owner, summaries.pod], [interned.owner, interned.pod])) return interned
+  lastSummariesByOwner.set(key, summaries)
+  return summaries
 }
 
-const storeFactory = createFactStoreFactory(
+const storeFactory = defineSummaryStore(
   'objects',
-  ({ object }) => object && internFacts(toWorkloadInfo(object)),
+  ({ object }) => object && internSummaries(toWorkloadInfo(object)),
 )
 
 export class NetworkReader {
-  readonly #workloads: readonly KindWatch<WorkloadInfo>[]
+  readonly #workloadWatches: readonly KindWatch<WorkloadInfo>[]
 
   constructor(view: LiveView) {
-    this.#workloads = [...new Set(workloadKinds)].map(kind =>
-      view.watchKind({ ...kind, stores: storeFactory }),
-    )
+    this.#workloadWatches = [...new Set(workloadKinds)].map(kind => view.watchKind({ ...kind, storeFactory }))
   }
 
   /** `inputs` is null while anything is loading. */
@@ -93,7 +90,7 @@ export class NetworkReader {
       ...[...policyKinds, { group: '', kind: 'Service' }].flatMap(kind => read(kind, 'objects')),
       ...[...unevaluatedKinds, { group: '', kind: 'Namespace' }].flatMap(kind => read(kind, 'metadata')),
     ]
-    for (const watch of this.#workloads) {
+    for (const watch of this.#workloadWatches) {
       const { kind, state, since, error } = watch.source()
       if (watch.isFallbackLoading) notes.push({ kind, state: 'loading' })
       else if (state === 'stale') notes.push({ kind, state, since })
@@ -108,7 +105,7 @@ export class NetworkReader {
     const isLoading = [...notes, ...configurations].some(({ state }) => state === 'loading')
     if (isLoading) return { notes, inputs: null }
     const webhooks = configurations.flatMap(itemsOf).flatMap(getWebhookServices)
-    const workloads = this.#workloads.flatMap(({ facts }) => facts)
+    const workloads = this.#workloadWatches.flatMap(({ summaries }) => summaries)
     const unreadable = notes.filter(({ state }) => state === 'unreadable').map(({ kind }) => kind)
     return { notes, inputs: { objects, webhooks, workloads, unreadable } }
   }

@@ -23,14 +23,14 @@ export function findPeers(model: NetworkModel, id: string, isComplete: boolean):
   if (subjects.length === 0)
     return policy === undefined ? 'Choose a workload or a policy.' : 'The policy selects no Pods.'
   const groupPeers = (side: 'from' | 'to'): readonly PeerGroup[] => {
-    const links = listConnections(model, side === 'from' ? { to: subjects } : { from: subjects })
+    const connections = listConnections(model, side === 'from' ? { to: subjects } : { from: subjects })
     const byPorts = new Map<string, Set<string>>()
-    for (const link of links) {
+    for (const connection of connections) {
       const key = JSON.stringify([
-        formatPorts(link.ports.length === 0 ? link.uncertain : link.ports),
-        !isComplete || link.uncertain.length > 0,
+        formatPorts(connection.ports.length === 0 ? connection.uncertain : connection.ports),
+        !isComplete || connection.uncertain.length > 0,
       ])
-      byPorts.set(key, (byPorts.get(key) ?? new Set<string>()).add(idOf(link[side])))
+      byPorts.set(key, (byPorts.get(key) ?? new Set<string>()).add(idOf(connection[side])))
     }
     return [...byPorts].flatMap(([key, ids]) => {
       const [ports, isUncertain] = JSON.parse(key) as [string, boolean]

@@ -8,11 +8,11 @@ import { isUnevaluatedKind } from '#shared/network/model.ts'
 import { toWorkloadInfo } from '#shared/network/workloads.ts'
 import { createQueryHandler } from './queries.ts'
 
-const read = (file: string) =>
+const readFixture = (file: string) =>
   readFileSync(join(import.meta.dirname, `../../../test/cases/${file}.yaml`), 'utf8')
-const readCase = (name: string) => read(`engines/network/${name}`)
+const readCase = (name: string) => readFixture(`engines/network/${name}`)
 
-function load(documents: readonly string[], unreadable: readonly string[] = []) {
+function createHandler(documents: readonly string[], unreadable: readonly string[] = []) {
   const objects = [readCase('base'), ...documents].flatMap(text =>
     parseAllDocuments(text).map(item => item.toJS() as KubeObject),
   )
@@ -61,12 +61,12 @@ it.each([
   ['headless', 'client', 'moved', '5432', 'is a DNS alias'],
   ['cloud-policy', 'client', 'db', '5432', 'unknown'],
 ])('in the %s case, a check from %s to %s on port "%s" reports "%s"', (name, from, to, port, expected) => {
-  const { check } = load(variants[name] ?? [readCase(name)])({ check: { from, to, port } })
+  const { check } = createHandler(variants[name] ?? [readCase(name)])({ check: { from, to, port } })
   expect(typeof check === 'string' ? check : check?.verdict).toContain(expected)
 })
 
 it('shows a host network DaemonSet as partly allowed in both matrices', () => {
-  const { matrix, cell } = load([daemonSet])({ matrix: true, cell: { from: 'ops', to: 'shop' } })
+  const { matrix, cell } = createHandler([daemonSet])({ matrix: true, cell: { from: 'ops', to: 'shop' } })
   expect(matrix?.cells[0]?.[1]).toEqual({ all: 1, some: 1, none: 0, unknown: 0 })
   expect(cell?.cells[0]?.map(index => cell.outcomes[index]?.reach)).toEqual(['all', 'some'])
 })
@@ -74,8 +74,10 @@ it('shows a host network DaemonSet as partly allowed in both matrices', () => {
 it('reports unknown if a policy kind cannot be read', () => {
   const statefulSet = workload('StatefulSet', 'data', '{}')
   const query = { matrix: true, cell: { from: 'shop', to: 'data' }, peersOf: 'set' }
-  expect(load([statefulSet, read('reliability/admin-policy')])(query).matrix?.cells[1]?.[0]?.none).toBe(2)
-  const { matrix, cell, peers } = load([statefulSet], ['AdminNetworkPolicy'])(query)
+  expect(
+    createHandler([statefulSet, readFixture('reliability/admin-policy')])(query).matrix?.cells[1]?.[0]?.none,
+  ).toBe(2)
+  const { matrix, cell, peers } = createHandler([statefulSet], ['AdminNetworkPolicy'])(query)
   expect(matrix?.cells[1]?.[0]).toEqual({ all: 0, some: 0, none: 0, unknown: 2 })
   expect(cell?.cells.flat().map(index => cell.outcomes[index]?.reach)).toEqual(['unknown', 'unknown'])
   expect(peers).toMatchObject({ sources: [{ isUncertain: true }, { isUncertain: true }] })
@@ -87,9 +89,12 @@ it.each([
   ['{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}', false],
   ['{ipBlock: {cidr: 172.16.0.0/28}}', false],
 ])('reports whether allowing only %s may block a webhook (%s)', (peer, canBlock) => {
-  const tunnel = '{apiVersion: v1, kind: Pod, metadata: {name: konnectivity-agent, namespace: kube-system}}'
-  const policy = read('incidents/network/policy').replace('{podSelector: {}}', peer)
-  const { problems } = load([read('incidents/network/webhook'), policy, tunnel])({})
+  const konnectivityAgent =
+    '{apiVersion: v1, kind: Pod, metadata: {name: konnectivity-agent, namespace: kube-system}}'
+  const policy = readFixture('incidents/network/policy').replace('{podSelector: {}}', peer)
+  const { problems } = createHandler([readFixture('incidents/network/webhook'), policy, konnectivityAgent])(
+    {},
+  )
   expect(problems.map(({ check }) => check)).toEqual(canBlock ? ['podsOnly'] : [])
 })
 

@@ -5,19 +5,15 @@ import { findNetworkProblems } from '#shared/network/checks.ts'
 import {
   buildNamespaceMatrix,
   type Connection,
-  listConnections,
   getExternalPeers,
+  listConnections,
   peerId,
   reachOf,
   sharesNode,
 } from '#shared/network/connections.ts'
 import { NetworkModel, type Peer } from '#shared/network/model.ts'
 import { formatPorts, parsePorts, toPorts } from '#shared/network/ports.ts'
-import {
-  findTargets,
-  type ReachabilityResult,
-  checkReachability,
-} from '#shared/network/reachability.ts'
+import { checkReachability, findTargets, type ReachabilityResult } from '#shared/network/reachability.ts'
 import { refOf } from '#shared/network/refs.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { NetworkSnapshot } from './inputs.ts'
@@ -35,7 +31,7 @@ export function createQueryHandler(inputs: NetworkSnapshot): (query: NetworkQuer
   const isComplete = incomplete.length + inputs.unreadable.length === 0
   const hasAllPods = inputs.unreadable.every(kind => /(Policy|Service)$/.test(kind))
   const getMatrix = once(() => buildNamespaceMatrix(model, isComplete))
-  const common = {
+  const baseResult = {
     workloads: model.workloads.map(({ ref }) => ref),
     services: model.services.map(refOf),
     policies: model.policies.map(({ ref }) => ref),
@@ -46,7 +42,7 @@ export function createQueryHandler(inputs: NetworkSnapshot): (query: NetworkQuer
     isComplete,
   }
   return query => ({
-    ...common,
+    ...baseResult,
     ...(query.check && { check: runCheckQuery(model, query.check, isComplete) }),
     ...(query.matrix && { matrix: getMatrix() }),
     ...(query.cell && { cell: buildWorkloadMatrix(model, query.cell, isComplete) }),
@@ -98,12 +94,12 @@ function buildWorkloadMatrix(model: NetworkModel, cell: Query['cell'], isComplet
   const sameNodeIndex = outcomes.push({ reach: 'some', ports: 'Only on the same node' }) - 1
   const samePodIndex = outcomes.push({ reach: 'some', ports: 'Only from each Pod to itself' }) - 1
   const allowedIndex = outcomes.push({ reach: 'all', ports: '' }) - 1
-  const indexes = new Map<ReturnType<NetworkModel['connection']>, number>()
+  const indexes = new Map<ReturnType<NetworkModel['evaluatePeers']>, number>()
   const cells = sources.map(source =>
     targets.map(target => {
       if (!isComplete) return unknownIndex
       if (source === target && source.ref?.kind === 'Pod') return allowedIndex
-      const outcome = model.connection(source, target)
+      const outcome = model.evaluatePeers(source, target)
       const index = indexes.get(outcome) ?? outcomes.length
       indexes.set(outcome, index)
       outcomes[index] ??= { reach: reachOf(outcome), ports: formatPorts(toPorts(outcome.allowed)) }

@@ -1,7 +1,7 @@
 import { LiveView, type Sources, type ViewDependencies } from '#main/cluster/live/index.ts'
 import { LiveJob } from '#main/platform/workers/liveJob.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
-import type { NetworkQuery, OpenState } from '#shared/ipc/index.ts'
+import type { NetworkQuery, StreamSource } from '#shared/ipc/index.ts'
 import { type ContextId, isEqual, type SourceNote } from '#shared/kube/index.ts'
 import type { PlannedChange } from './changes.ts'
 import { NetworkReader, type NetworkSnapshot } from './inputs.ts'
@@ -27,7 +27,7 @@ export function openNetworkStream<Result>(
   context: ContextId,
   initialQuery: NetworkRequest,
   notify: () => void,
-): OpenState<NetworkRequest, { readonly sources: readonly SourceNote[]; readonly result: Result | null }> {
+): StreamSource<NetworkRequest, { readonly sources: readonly SourceNote[]; readonly result: Result | null }> {
   const api = contexts.get(context)
   const worker = new LiveJob<NetworkJob, Result>({
     url: workerUrl(import.meta.url, 'network-worker'),
@@ -41,9 +41,12 @@ export function openNetworkStream<Result>(
   let [query, isClosed, hasNewResult] = [initialQuery, false, false]
   let inputs: NetworkSnapshot | null = null
   const run = (): void => {
-    const last = worker.last?.job
-    if (inputs === null || (last?.inputs === inputs && last.query === query)) return
-    void worker.start({ inputs, query }, onDone, { inputs: last?.inputs === inputs ? null : inputs, query })
+    const lastJob = worker.last?.job
+    if (inputs === null || (lastJob?.inputs === inputs && lastJob.query === query)) return
+    void worker.start({ inputs, query }, onDone, {
+      inputs: lastJob?.inputs === inputs ? null : inputs,
+      query,
+    })
   }
   const onDone = (): void => {
     hasNewResult = true

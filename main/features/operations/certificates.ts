@@ -35,10 +35,10 @@ export const planCsrReview: Planner<'approve' | 'deny'> = async (ctx, targets, r
       noUndoReason: 'The approval or denial of a CertificateSigningRequest cannot be undone.',
     })
   })
-  return { ...plan, consequences: isApproval ? await Promise.all(targets.found.map(approvalWarning)) : [] }
+  return { ...plan, consequences: isApproval ? await Promise.all(targets.found.map(describeApproval)) : [] }
 }
 
-async function approvalWarning(target: Target): Promise<Consequence> {
+async function describeApproval(target: Target): Promise<Consequence> {
   const { parseRequestedIdentity } = await import('./signingRequest.ts')
   const { object } = target
   const groups = listAt(object, 'spec', 'groups').join(', ')

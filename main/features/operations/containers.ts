@@ -25,19 +25,19 @@ export const planContainers: Planner<'containers'> = async (ctx, targets, { cont
       'WrongKind',
       `Cannot edit containers: kind ${ctx.info.kind} has no editable Pod template.`,
     )
-  const changed = Object.entries(containers).filter(([, change]) => Object.keys(change).length > 0)
-  if (changed.length === 0) throw operationError('NothingToDo', 'Specify at least one container change.')
+  const changes = Object.entries(containers).filter(([, change]) => Object.keys(change).length > 0)
+  if (changes.length === 0) throw operationError('NothingToDo', 'Specify at least one container change.')
   const isPod = ctx.info.kind === 'Pod'
-  if (isPod && changed.some(([, { env, requests, limits }]) => env ?? requests ?? limits))
+  if (isPod && changes.some(([, { env, requests, limits }]) => env ?? requests ?? limits))
     throw operationError(
       'Immutable',
       'Only the container image can be edited on a running Pod. To change CPU or memory, use Resize. To change environment variables, edit the workload that owns the Pod.',
     )
-  for (const [name, { requests, limits }] of changed) checkQuantities(name, requests, limits)
+  for (const [name, { requests, limits }] of changes) checkQuantities(name, requests, limits)
   const plan = planForTargets(ctx, targets, 'edit containers of', target => {
-    const spec = buildSpecPatch(target, Object.fromEntries(changed))
+    const spec = buildSpecPatch(target, Object.fromEntries(changes))
     const patch = nestPodTemplate(ctx.info, { spec })
-    const title = `edit container ${changed.map(([name]) => name).join(', ')} of ${formatObjectName(target.kind, target.ref)}`
+    const title = `edit container ${changes.map(([name]) => name).join(', ')} of ${formatObjectName(target.kind, target.ref)}`
     return patchRequest(target, title, 'strategic', patch)
   })
   const note = ownValue(consequencesByKind, ctx.info.kind)
@@ -68,21 +68,21 @@ function buildSpecPatch(
   changes: Readonly<Record<string, ContainerChange>>,
 ): Record<string, unknown> {
   const spec: Record<string, unknown> = {}
-  const lists = ['initContainers', 'containers']
-  const namesOf = (list: string): readonly string[] =>
-    listAt(podSpecOf(target.object), list).map(container => textAt(container, 'name'))
-  const unknown = Object.keys(changes).filter(name => !lists.some(list => namesOf(list).includes(name)))
-  if (unknown.length > 0)
+  const fields = ['initContainers', 'containers']
+  const namesOf = (field: string): readonly string[] =>
+    listAt(podSpecOf(target.object), field).map(container => textAt(container, 'name'))
+  const missing = Object.keys(changes).filter(name => !fields.some(field => namesOf(field).includes(name)))
+  if (missing.length > 0)
     throw operationError(
       'NoContainer',
-      `${formatObjectName(target.kind, target.ref)} has no container ${unknown.join(', ')}. Available containers: ${lists.flatMap(namesOf).join(', ')}.`,
+      `${formatObjectName(target.kind, target.ref)} has no container ${missing.join(', ')}. Available containers: ${fields.flatMap(namesOf).join(', ')}.`,
     )
-  for (const list of lists) {
-    const changed = listAt(podSpecOf(target.object), list).flatMap(container => {
+  for (const field of fields) {
+    const patches = listAt(podSpecOf(target.object), field).flatMap(container => {
       const change = ownValue(changes, textAt(container, 'name'))
       return change === undefined ? [] : [buildContainerPatch(container, change)]
     })
-    if (changed.length > 0) spec[list] = changed
+    if (patches.length > 0) spec[field] = patches
   }
   return spec
 }
@@ -204,12 +204,12 @@ function requiresRestart(
   change: ResizeOperation['containers'][string] | undefined,
 ): boolean {
   const container = ['initContainers', 'containers']
-    .flatMap(list => listAt(object, 'spec', list))
+    .flatMap(field => listAt(object, 'spec', field))
     .find(candidate => textAt(candidate, 'name') === name)
-  const changed = Object.keys({ ...change?.requests, ...change?.limits })
+  const resources = Object.keys({ ...change?.requests, ...change?.limits })
   return listAt(container, 'resizePolicy').some(
     policy =>
       textAt(policy, 'restartPolicy') === 'RestartContainer' &&
-      changed.includes(textAt(policy, 'resourceName')),
+      resources.includes(textAt(policy, 'resourceName')),
   )
 }

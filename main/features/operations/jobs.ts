@@ -60,11 +60,14 @@ function suspendConsequences({ info }: OperationContext, targets: readonly Targe
     case 'batch/Job': {
       const active = targets.filter(({ object }) => (numberAt(object, 'status', 'active') ?? 0) > 0)
       if (!suspend || active.length === 0) return []
-      const pods = active.reduce((sum, { object }) => sum + (numberAt(object, 'status', 'active') ?? 0), 0)
+      const podCount = active.reduce(
+        (sum, { object }) => sum + (numberAt(object, 'status', 'active') ?? 0),
+        0,
+      )
       return [
         createConsequence(
           'danger',
-          `${pluralize(pods, 'running Pod')} will be deleted. Unfinished work restarts when the Job is resumed.`,
+          `${pluralize(podCount, 'running Pod')} will be deleted. Unfinished work restarts when the Job is resumed.`,
           active,
         ),
       ]
@@ -91,12 +94,12 @@ export const planTrigger: Planner<'trigger'> = async (ctx, targets, { jobName })
   requireOperation(ctx, 'trigger', 'Only CronJobs can be run manually.')
   if (jobName !== '' && refsOf(targets).length > 1)
     throw operationError('ManyTargets', 'Leave the Job name empty when running multiple CronJobs.')
-  const jobs = ctx.api.findKind('batch', 'Job')
-  if (jobs === null) throw operationError('NoJobs', 'The API server does not serve Jobs.')
+  const jobInfo = ctx.api.findKind('batch', 'Job')
+  if (jobInfo === null) throw operationError('NoJobs', 'The API server does not serve Jobs.')
   if (jobName !== '') checkJobName(jobName)
   const plan = planForTargets(ctx, targets, 'run', target => {
     const name = jobName || generateJobName(target.ref.name, ctx.clock.now())
-    return createJobRequest(target, toRef(jobs, target.ref.namespace, name))
+    return createJobRequest(target, toRef(jobInfo, target.ref.namespace, name))
   })
   const busy = targets.found.filter(({ object }) => listAt(object, 'status', 'active').length > 0)
   return {

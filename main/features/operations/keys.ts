@@ -100,20 +100,20 @@ export const planKeys: Planner<'keys'> = async (ctx, targets, { set, expected = 
   return { ...plan, consequences: await describeConsumers(ctx, targets.found) }
 }
 
-function describeChange(keys: readonly string[], set: Changes): string {
-  const isRemoval = keys.every(key => set[key] === null)
+function describeChange(keys: readonly string[], changes: Changes): string {
+  const isRemoval = keys.every(key => changes[key] === null)
   return `${isRemoval ? 'remove' : 'set'} ${keys.slice(0, 5).join(', ')}${keys.length > 5 ? ` and ${keys.length - 5} more` : ''}`
 }
 
 /** @throws AppError if the object is immutable, a removed key is missing, or the data is too large */
-function checkChange(target: Target, set: Changes): void {
+function checkChange(target: Target, changes: Changes): void {
   const name = formatObjectName(target.kind, target.ref)
   if (target.object.immutable === true)
     throw operationError('Immutable', `${name} is immutable. To change it, delete and recreate it.`)
   const values = new Map(decodeValues(target))
-  const absent = Object.keys(set).filter(key => set[key] === null && !values.has(key))
+  const absent = Object.keys(changes).filter(key => changes[key] === null && !values.has(key))
   if (absent.length > 0) throw operationError('NoKey', `${name} has no key ${absent.join(', ')}.`)
-  for (const [key, bytes] of Object.entries(set)) values.set(key, bytes ?? new Uint8Array())
+  for (const [key, bytes] of Object.entries(changes)) values.set(key, bytes ?? new Uint8Array())
   const bytes = [...values.values()].reduce((sum, value) => sum + value.byteLength, 0)
   if (bytes > maxDataBytes)
     throw operationError(
@@ -122,18 +122,18 @@ function checkChange(target: Target, set: Changes): void {
     )
 }
 
-function buildSecretPatch(set: Changes) {
-  const entries = Object.entries(set)
+function buildSecretPatch(changes: Changes) {
+  const entries = Object.entries(changes)
   return { data: Object.fromEntries(entries.map(([key, bytes]) => [key, bytes && toBase64(bytes)])) }
 }
 
 /** UTF-8 text goes in `data` and everything else in `binaryData`. A key cannot be in both. */
-function buildConfigMapPatch({ object }: Target, set: Changes) {
+function buildConfigMapPatch({ object }: Target, changes: Changes) {
   // Without a prototype, `__proto__` is an ordinary key.
   const data: Record<string, string | null> = Object.create(null)
   const binaryData: Record<string, string | null> = Object.create(null)
   const hasKey = (field: string, key: string): boolean => at(object, field, key) !== undefined
-  for (const [key, bytes] of Object.entries(set)) {
+  for (const [key, bytes] of Object.entries(changes)) {
     const text = bytes === null ? null : decodeUtf8(bytes)
     if (text !== null || hasKey('data', key)) data[key] = text
     if (bytes !== null && text === null) binaryData[key] = toBase64(bytes)
@@ -184,15 +184,15 @@ async function describeConsumers(ctx: OperationContext, targets: readonly Target
 
 function readsAtStart({ object }: Target, target: Target): boolean {
   const spec = podSpecOf(object)
-  const [from, key] =
+  const [sourceRef, keyRef] =
     target.kind === 'Secret' ? ['secretRef', 'secretKeyRef'] : ['configMapRef', 'configMapKeyRef']
   const volumes = findVolumeNames(spec, target)
   return ['initContainers', 'containers'].some(list =>
     listAt(spec, list).some(
       container =>
-        listAt(container, 'envFrom').some(source => textAt(source, from, 'name') === target.ref.name) ||
+        listAt(container, 'envFrom').some(source => textAt(source, sourceRef, 'name') === target.ref.name) ||
         listAt(container, 'env').some(
-          variable => textAt(variable, 'valueFrom', key, 'name') === target.ref.name,
+          variable => textAt(variable, 'valueFrom', keyRef, 'name') === target.ref.name,
         ) ||
         listAt(container, 'volumeMounts').some(
           mount =>

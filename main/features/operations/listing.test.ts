@@ -3,13 +3,13 @@ import { listKind } from './listing.ts'
 import type { OperationContext } from './targets.ts'
 
 it('counts objects beyond the limit when the server omits remainingItemCount', async () => {
-  const all = Array.from({ length: 1700 }, (_, index) => ({ metadata: { name: `p${index}` } }))
+  const pods = Array.from({ length: 1700 }, (_, index) => ({ metadata: { name: `p${index}` } }))
   const request = async ({ query }: { query: { limit: number; continue?: string } }) => {
     const from = Number(query.continue ?? 0)
     const to = from + query.limit
     return Response.json({
-      items: all.slice(from, to),
-      metadata: { continue: to < all.length ? String(to) : '' },
+      items: pods.slice(from, to),
+      metadata: { continue: to < pods.length ? String(to) : '' },
     })
   }
   const ctx = {

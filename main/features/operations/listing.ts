@@ -59,17 +59,17 @@ export async function listKind(
   const found: Target[] = []
   let token = ''
   try {
-    let remaining: number | null
+    let remainingCount: number | null
     do {
       const page = await readPage()
       found.push(...page.items.map(object => toTarget(info, object)))
       token = page.continue
-      remaining = token === '' ? 0 : page.remaining
+      remainingCount = token === '' ? 0 : page.remaining
     } while (token !== '' && found.length < limit)
     const isComplete = token === ''
-    let total = found.length + (remaining ?? 0)
+    let total = found.length + (remainingCount ?? 0)
     // The API server omits remainingItemCount when a selector is used.
-    while (remaining === null && token !== '') {
+    while (remainingCount === null && token !== '') {
       const page = await readPage({ metadataOnly: true, limit: pageSize })
       total += page.items.length
       token = page.continue

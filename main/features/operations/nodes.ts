@@ -72,19 +72,19 @@ export function applyTaintChanges(
   before: readonly unknown[],
   { set, remove }: Pick<TaintsOperation, 'set' | 'remove'>,
 ): readonly unknown[] {
-  const isSame = (
+  const matches = (
     taint: unknown,
     { key, effect }: { readonly key: string; readonly effect: string },
   ): boolean => textAt(taint, 'key') === key && (effect === '' || textAt(taint, 'effect') === effect)
   const retained = before
-    .filter(taint => !remove.some(change => isSame(taint, change)))
+    .filter(taint => !remove.some(change => matches(taint, change)))
     .map(taint => {
-      const update = set.find(change => isSame(taint, change))
+      const update = set.find(change => matches(taint, change))
       if (update === undefined || !isMapping(taint) || textAt(taint, 'value') === update.value) return taint
       const { timeAdded: _added, value: _value, ...rest } = taint
       return { ...rest, ...valueField(update) }
     })
-  const added = set.filter(change => !retained.some(taint => isSame(taint, change)))
+  const added = set.filter(change => !retained.some(taint => matches(taint, change)))
   return [
     ...retained,
     ...added.map(change => ({ key: change.key, ...valueField(change), effect: change.effect })),
@@ -97,9 +97,9 @@ const valueField = ({ value }: Taint) => (value === '' ? {} : { value })
 async function describeTaintEvictions(
   ctx: OperationContext,
   nodes: readonly Target[],
-  set: readonly Taint[],
+  newTaints: readonly Taint[],
 ): Promise<readonly Consequence[]> {
-  const taints = set.filter(({ effect }) => effect === 'NoExecute')
+  const taints = newTaints.filter(({ effect }) => effect === 'NoExecute')
   if (taints.length === 0) return []
   const pods = await listNodePods(ctx, nodes.slice(0, 50))
   const evicted = pods.found.filter(({ object }) => !taints.every(taint => tolerates(object, taint)))

@@ -79,7 +79,7 @@ describe('getPatchIntent', () => {
 })
 
 describe('taints', () => {
-  const before = [
+  const existing = [
     { key: 'a', value: '1', effect: 'NoSchedule', timeAdded: 't' },
     { key: 'a', effect: 'NoExecute' },
     { key: 'b', effect: 'NoSchedule' },
@@ -89,19 +89,24 @@ describe('taints', () => {
       'updates a taint with the same key and effect in place',
       [{ key: 'a', value: '2', effect: 'NoSchedule' }],
       [],
-      [{ key: 'a', value: '2', effect: 'NoSchedule' }, before[1], before[2]],
+      [{ key: 'a', value: '2', effect: 'NoSchedule' }, existing[1], existing[2]],
     ],
-    ['leaves an identical taint unchanged', [{ key: 'a', value: '1', effect: 'NoSchedule' }], [], before],
+    ['leaves an identical taint unchanged', [{ key: 'a', value: '1', effect: 'NoSchedule' }], [], existing],
     [
       'appends a new taint',
       [{ key: 'c', value: '', effect: 'NoExecute' }],
       [],
-      [...before, { key: 'c', effect: 'NoExecute' }],
+      [...existing, { key: 'c', effect: 'NoExecute' }],
     ],
-    ['removes all taints with a key', [], [{ key: 'a', effect: '' }], [before[2]]],
-    ['removes a taint by key and effect', [], [{ key: 'a', effect: 'NoExecute' }], [before[0], before[2]]],
+    ['removes all taints with a key', [], [{ key: 'a', effect: '' }], [existing[2]]],
+    [
+      'removes a taint by key and effect',
+      [],
+      [{ key: 'a', effect: 'NoExecute' }],
+      [existing[0], existing[2]],
+    ],
   ] as const)('%s', (_rule, set, remove, after) => {
-    expect(applyTaintChanges(before, { set: [...set], remove: [...remove] })).toEqual(after)
+    expect(applyTaintChanges(existing, { set: [...set], remove: [...remove] })).toEqual(after)
   })
 
   const taint = { key: 'k', value: 'v', effect: 'NoExecute' } as const
@@ -140,7 +145,7 @@ describe('key and value validation', () => {
 
 describe('keys', () => {
   const bytes = Uint8Array.from([0xfe, 0xff, 0x00])
-  const config = targetFixture('ConfigMap', {
+  const configMap = targetFixture('ConfigMap', {
     data: { text: '\ufeffa\r\n' },
     binaryData: {
       binary: Buffer.from(bytes).toString('base64'),
@@ -149,17 +154,17 @@ describe('keys', () => {
   })
 
   it('lists the size and format of keys in data and binaryData', () => {
-    expect(listDataKeys(config)).toEqual([
+    expect(listDataKeys(configMap)).toEqual([
       { key: 'binary', bytes: 3, format: 'binary', isSecret: false },
       { key: 'encoded', bytes: 4, format: 'text', isSecret: false },
       { key: 'text', bytes: 6, format: 'text', isSecret: false },
     ])
-    expect(getDataValue(config, 'binary')).toEqual(bytes)
-    expect([...getDataValue(config, 'text')]).toEqual([0xef, 0xbb, 0xbf, 0x61, 0x0d, 0x0a])
+    expect(getDataValue(configMap, 'binary')).toEqual(bytes)
+    expect([...getDataValue(configMap, 'text')]).toEqual([0xef, 0xbb, 0xbf, 0x61, 0x0d, 0x0a])
   })
 
   it.each(['constructor', '__proto__', 'missing'])('throws for the missing key %s', key => {
-    expect(() => getDataValue(config, key)).toThrow(/not found in ConfigMap/)
+    expect(() => getDataValue(configMap, key)).toThrow(/not found in ConfigMap/)
   })
 
   it('rejects kinds other than ConfigMap and Secret', () => {

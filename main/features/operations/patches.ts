@@ -41,14 +41,14 @@ export function getPatchIntent(
 ): Pick<PlannedRequest, 'intent' | 'droppedFields'> {
   if (type !== 'json') return { droppedFields: findRemovedPaths(patch, []).map(formatPath) }
   const steps = patch as readonly PatchStep[]
-  const set = steps.filter(({ op, path }) => (op === 'add' || op === 'replace') && !path.endsWith('/-'))
-  const removed = steps.filter(({ op }) => op === 'remove')
+  const writes = steps.filter(({ op, path }) => (op === 'add' || op === 'replace') && !path.endsWith('/-'))
+  const removals = steps.filter(({ op }) => op === 'remove')
   return {
-    intent: set.reduce<unknown>(
+    intent: writes.reduce<unknown>(
       (object, { path, value }) => withField(object, parsePointer(path), value),
       {},
     ),
-    droppedFields: removed.map(({ path }) => formatPath(parsePointer(path))),
+    droppedFields: removals.map(({ path }) => formatPath(parsePointer(path))),
   }
 }
 

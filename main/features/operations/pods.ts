@@ -71,9 +71,9 @@ export function createEvictionRequest({ ref, kind, object }: Target, graceSecond
 /** Binds pending Pods to a node, bypassing the scheduler. */
 export const planBind: Planner<'bind'> = async (ctx, targets, { node }) => {
   requireOperation(ctx, 'bind', 'Only Pods can be bound to a node.')
-  const nodes = ctx.api.findKind('', 'Node')
-  if (node === '' || nodes === null) throw operationError('NoNode', 'Specify a node to bind the Pod to.')
-  const nodeObject = await ctx.api.get({ resource: nodes, namespace: '', name: node }, ctx.signal)
+  const nodeInfo = ctx.api.findKind('', 'Node')
+  if (node === '' || nodeInfo === null) throw operationError('NoNode', 'Specify a node to bind the Pod to.')
+  const nodeObject = await ctx.api.get({ resource: nodeInfo, namespace: '', name: node }, ctx.signal)
   const plan = planForTargets(ctx, targets, 'bind', (target, name) => {
     const currentNode = textAt(target.object, 'spec', 'nodeName')
     if (currentNode !== '')

@@ -68,8 +68,8 @@ function selectRevision(
 }
 
 function findPrevious(revisions: readonly WorkloadRevision[]): WorkloadRevision | undefined {
-  const current = revisions.findIndex(({ isCurrent }) => isCurrent)
-  return revisions.slice(current + 1).find(({ isCurrent }) => !isCurrent)
+  const currentIndex = revisions.findIndex(({ isCurrent }) => isCurrent)
+  return revisions.slice(currentIndex + 1).find(({ isCurrent }) => !isCurrent)
 }
 
 function createRollbackRequest(

@@ -10,13 +10,13 @@ import {
 } from './requests.ts'
 import { operationError, requireOperation, type Target } from './targets.ts'
 
-const restartedAt = 'kubectl.kubernetes.io/restartedAt'
+const restartedAtKey = 'kubectl.kubernetes.io/restartedAt'
 
 /** Replaces all Pods by annotating the template, like `kubectl rollout restart`. */
 export const planRestart: Planner<'restart'> = async (ctx, targets) => {
   requireOperation(ctx, 'restart', 'Only Deployments, StatefulSets and DaemonSets can be restarted.')
   const now = new Date(ctx.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
-  const patch = nestPodTemplate(ctx.info, { metadata: { annotations: { [restartedAt]: now } } })
+  const patch = nestPodTemplate(ctx.info, { metadata: { annotations: { [restartedAtKey]: now } } })
   const plan = planForTargets(ctx, targets, 'restart', (target, name) => {
     if (isPaused(target))
       throw operationError(

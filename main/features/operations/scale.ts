@@ -85,11 +85,11 @@ function getScaleToZeroWarnings(
   replicas: number,
 ): readonly Consequence[] {
   const stopped = replicas > 0 ? [] : targets.filter(target => replicasOf(scales.get(target)) > 0)
-  const pods = stopped.reduce((sum, target) => sum + replicasOf(scales.get(target)), 0)
+  const podCount = stopped.reduce((sum, target) => sum + replicasOf(scales.get(target)), 0)
   return consequenceIfAny(
     stopped,
     'warning',
-    `${pluralize(pods, 'replica')} will be terminated, leaving no Pods to serve traffic.`,
+    `${pluralize(podCount, 'replica')} will be terminated, leaving no Pods to serve traffic.`,
   )
 }
 

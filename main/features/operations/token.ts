@@ -13,9 +13,9 @@ const maxSeconds = 2 ** 32
  * Plans a TokenRequest for a ServiceAccount. Skips the dry run, because the API server would issue a token
  * anyway.
  */
-export const planToken: Planner<'token'> = async (ctx, targets, token) => {
+export const planToken: Planner<'token'> = async (ctx, targets, operation) => {
   requireOperation(ctx, 'token', 'Tokens can be created only for ServiceAccounts.')
-  const { seconds, boundPod, audiences } = token
+  const { seconds, boundPod, audiences } = operation
   if (seconds > 0 && (seconds < minSeconds || seconds > maxSeconds))
     throw operationError(
       'Invalid',
@@ -23,11 +23,11 @@ export const planToken: Planner<'token'> = async (ctx, targets, token) => {
     )
   if (boundPod !== '' && refsOf(targets).length > 1)
     throw operationError('ManyTargets', 'To bind a token to a Pod, select a single ServiceAccount.')
-  const pod = boundPod === '' ? null : await readPod(ctx, targets.found[0], boundPod)
+  const podRef = boundPod === '' ? null : await getPodRef(ctx, targets.found[0], boundPod)
   const spec = {
     audiences: audiences.filter(audience => audience !== ''),
     ...(seconds > 0 ? { expirationSeconds: seconds } : {}),
-    ...(pod === null ? {} : { boundObjectRef: pod }),
+    ...(podRef === null ? {} : { boundObjectRef: podRef }),
   }
   const found = await Promise.all(
     targets.found.map(async target => ({ ...target, request: await tokenRequest(target.ref, spec) })),
@@ -60,15 +60,15 @@ export const planToken: Planner<'token'> = async (ctx, targets, token) => {
 }
 
 /** @throws AppError if the Pod uses a different ServiceAccount */
-async function readPod(
+async function getPodRef(
   { api, signal }: OperationContext,
   serviceAccount: Target | undefined,
   name: string,
 ): Promise<V1BoundObjectReference> {
-  const pods = api.findKind('', 'Pod')
-  if (pods === null || serviceAccount === undefined)
+  const podInfo = api.findKind('', 'Pod')
+  if (podInfo === null || serviceAccount === undefined)
     throw operationError('NoPod', 'The API server does not serve Pods.')
-  const pod = await api.get({ resource: pods, namespace: serviceAccount.ref.namespace, name }, signal)
+  const pod = await api.get({ resource: podInfo, namespace: serviceAccount.ref.namespace, name }, signal)
   const podServiceAccount = textAt(pod, 'spec', 'serviceAccountName') || 'default'
   if (podServiceAccount !== serviceAccount.ref.name)
     throw operationError(

@@ -26,13 +26,13 @@ function readBundles(
 ) {
   const { resource } = watch.source()
   const path = location === 'conversion' ? ['conversion', 'webhook', 'clientConfig'] : []
-  return watch.facts.flatMap(
+  return watch.summaries.flatMap(
     ({ metadata: { name }, spec }): { name: string; item: ClusterCertificate | null }[] => {
       const caBundle = textAt(spec, ...path, 'caBundle')
       if (caBundle === '') return []
-      const [last] = decode(caBundle).certificates.toSorted((a, b) => b.notAfter - a.notAfter)
-      if (last === undefined) return [{ name, item: null }]
-      const { subject, issuer, notBefore, notAfter } = last
+      const [latest] = decode(caBundle).certificates.toSorted((a, b) => b.notAfter - a.notAfter)
+      if (latest === undefined) return [{ name, item: null }]
+      const { subject, issuer, notBefore, notAfter } = latest
       const ref = resource && { resource, namespace: '', name }
       return [{ name, item: { location, name, ref, subject, issuer, notBefore, notAfter } }]
     },
@@ -59,12 +59,10 @@ export function summarizeCertificates(inputs: CertificateInputs): ControlPlane['
   }
 }
 
-function getConnectionStatus(
-  observed: ConnectionCertificates | null,
-): ControlPlane['certificates']['connection'] {
-  if (observed === null || observed.verification === 'plain') return 'plain'
-  if (observed.server !== null) return ''
-  return observed.verification === 'notVerified' ? 'notVerified' : 'notYetSeen'
+function getConnectionStatus(tls: ConnectionCertificates | null): ControlPlane['certificates']['connection'] {
+  if (tls === null || tls.verification === 'plain') return 'plain'
+  if (tls.server !== null) return ''
+  return tls.verification === 'notVerified' ? 'notVerified' : 'notYetSeen'
 }
 
 function toCertificateItems(

@@ -1,9 +1,9 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { CrdSummaryWatch, createFactStoreFactory, LiveView } from '#main/cluster/live/index.ts'
+import { CrdSummaryWatch, defineSummaryStore, LiveView } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { ConnectionCertificates } from '#main/platform/diagnostics/recorder.ts'
 import type { Clock } from '#shared/async/index.ts'
-import type { ControlPlane, OpenState } from '#shared/ipc/index.ts'
+import type { ControlPlane, StreamSource } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { type BundleDecoder, summarizeCertificates } from './certificates.ts'
 import { ServerHealth } from './health.ts'
@@ -21,7 +21,7 @@ export interface ControlPlaneOptions {
 const apiServices = {
   group: 'apiregistration.k8s.io',
   kind: 'APIService',
-  stores: createFactStoreFactory('objects', ({ object }) => object),
+  storeFactory: defineSummaryStore('objects', ({ object }) => object),
 }
 const debounceMs = 500
 
@@ -30,7 +30,7 @@ export function watchControlPlane(
   { watches, clock, getCertificates, takenAt, decode }: ControlPlaneOptions,
   api: ApiClient,
   notify: () => void,
-): OpenState<unknown, ControlPlane> {
+): StreamSource<unknown, ControlPlane> {
   const view = new LiveView({ api, watches, clock, notify, debounceMs, isLazy: true })
   const services = view.watchKind(apiServices)
   const conversions = view.register(new CrdSummaryWatch(view))

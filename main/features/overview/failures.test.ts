@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { ControlPlane } from '#shared/ipc/index.ts'
 import { getControlPlaneFailures } from './failures.ts'
 
-const day = 86_400_000
-const now = 400 * day
+const dayMs = 86_400_000
+const now = 400 * dayMs
 const controlPlane: ControlPlane = {
   takenAt: null,
   server: { version: '', platform: '', error: null },
@@ -33,7 +33,7 @@ describe('control plane failures', () => {
     [-365, 60, []],
     [-0.1, 0.4, []],
   ])('classifies a certificate that is valid from day %d to day %d', (from, to, expected) => {
-    const dates = { notBefore: now + from * day, notAfter: now + to * day }
+    const dates = { notBefore: now + from * dayMs, notAfter: now + to * dayMs }
     const items = [
       { location: 'server', ref: null, name: '', subject: 'CN=a', issuer: 'CN=b', ...dates } as const,
     ]

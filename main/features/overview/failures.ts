@@ -3,7 +3,7 @@ import type { ClusterCertificate, ControlPlane, FailureReport, HealthReport } fr
 import type { Failure } from '#shared/kinds/index.ts'
 
 const dayMs = 86_400_000
-const apiServer = {
+const apiServerFields = {
   responsible: { kind: 'APIServer', namespace: '', name: '', ref: null },
   namespaces: null,
   since: 0,
@@ -38,7 +38,7 @@ function getHealthFailures(reports: readonly HealthReport[]): readonly Failure[]
   const title = names === '' ? 'API server health check failed' : `API server health check failed: ${names}`
   return [
     {
-      ...apiServer,
+      ...apiServerFields,
       id: 'health',
       code: 'health',
       state: 'degraded',
@@ -59,13 +59,13 @@ function getCertificateFailure(certificate: ClusterCertificate, now: number): Fa
   const { location, subject, issuer, notBefore, notAfter } = certificate
   const name = certificateNames[location]
   // Certificates are normally renewed with a third of their lifetime left, so warn only below a quarter.
-  const warningPeriod = Math.min(30 * dayMs, (notAfter - notBefore) / 4)
-  if (name === undefined || (notBefore <= now && notAfter - now > warningPeriod)) return null
+  const warningPeriodMs = Math.min(30 * dayMs, (notAfter - notBefore) / 4)
+  if (name === undefined || (notBefore <= now && notAfter - now > warningPeriodMs)) return null
   const isValid = notBefore <= now && now < notAfter
   const span = formatTimeUntil(notAfter, now)
   const status = isValid ? `expires in ${span}` : notBefore > now ? 'is not valid yet' : `expired ${span}`
   return {
-    ...apiServer,
+    ...apiServerFields,
     id: `certificate ${location}`,
     code: 'certificate',
     state: isValid ? 'progressing' : 'degraded',

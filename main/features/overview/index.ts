@@ -20,15 +20,15 @@ export function createOverview(options: OverviewOptions): {
   readonly failures: StreamFactory<never, FailureReport>
 } {
   const { contexts } = options
-  const controlPlane = shareStream((api, notify) => watchControlPlane(options, api, notify))
+  const openControlPlane = shareStream((api, notify) => watchControlPlane(options, api, notify))
   const handlers: HandlersOf<'overview'> = {
     'overview.view': ({ context }, notify) => watchInventory(options, contexts.get(context), notify),
-    'overview.controlPlane': ({ context }, notify) => controlPlane(contexts.get(context), notify),
+    'overview.controlPlane': ({ context }, notify) => openControlPlane(contexts.get(context), notify),
     'overview.tlsSecrets': ({ context }, signal) => listTlsCertificates(contexts.get(context), signal),
   }
   return {
     handlers,
     failures: (api, notify) =>
-      mapState(controlPlane(api, notify), value => getControlPlaneFailures(value, options.clock.now())),
+      mapState(openControlPlane(api, notify), value => getControlPlaneFailures(value, options.clock.now())),
   }
 }

@@ -46,7 +46,7 @@ function formatRoles(labels: unknown): string {
 }
 
 export function summarizeNodes(watch: KindWatch<NodeSummary>): NodeOverview {
-  const { facts: summaries } = watch
+  const { summaries } = watch
   return {
     source: watch.source(),
     total: summaries.length,

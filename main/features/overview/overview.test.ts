@@ -26,7 +26,7 @@ const createResource = (group: string, resource: string, kind: string, namespace
   subresources: [],
 })
 
-const kinds = [
+const resources = [
   createResource('', 'pods', 'Pod'),
   createResource('apps', 'deployments', 'Deployment'),
   createResource('', 'nodes', 'Node', false),
@@ -45,9 +45,9 @@ interface FakeWatch {
 class ManualWatches implements Pick<Watches, 'share'> {
   readonly open = new Map<string, FakeWatch>()
 
-  share<S extends WatchStore>(api: ApiClient, target: WatchTarget, kind: StoreFactory<S>) {
+  share<S extends WatchStore>(api: ApiClient, target: WatchTarget, factory: StoreFactory<S>) {
     const key = `${target.resource.resource} ${target.namespace}`.trim()
-    const store = kind.create(api, target)
+    const store = factory.create(api, target)
     const phase = new Observable<SourcePhase>({ phase: 'loading', received: 0, total: null })
     const watch: FakeWatch = { target, store, phase, isSynced: false }
     if (this.open.has(key)) throw new Error(`${key} was opened twice`)
@@ -141,7 +141,7 @@ class ManualClock implements Clock {
 function setup(responses: Readonly<Record<string, string | Error>> = {}) {
   const clock = new ManualClock()
   const watches = new ManualWatches()
-  const discovery = new Observable<Discovery>({ resources: kinds, failures: [], readAt: 1 })
+  const discovery = new Observable<Discovery>({ resources, failures: [], readAt: 1 })
   const api = {
     context: 'test',
     discovery,
@@ -157,7 +157,7 @@ function setup(responses: Readonly<Record<string, string | Error>> = {}) {
       discovery.get().resources.find(item => item.group === group && item.kind === kind) ?? null,
   } as unknown as ApiClient
   const contexts: OpenContexts = { get: () => api }
-  const decode = () => ({ certificates: [], rejected: 0, failure: 'notPem' as const })
+  const decode = () => ({ certificates: [], invalidCount: 0, failure: 'notPem' as const })
   const { handlers } = createOverview({
     contexts,
     watches: watches as never,
@@ -238,14 +238,14 @@ test('sends at most two values a second after the first two seconds', () => {
   const { clock, watches, view, notifyCount } = setup()
   watches.emitRows('pods', podColumns, [['a', '1/1', 'Running']])
   clock.advance(2000)
-  const before = notifyCount()
+  const initialCount = notifyCount()
   for (let step = 0; step < 100; step++) {
     watches.get('pods').store.put(createItem({ name: `p${step}`, cells: [`p${step}`, '1/1', 'Running'] }))
     clock.advance(50)
     view.take()
   }
-  expect(notifyCount() - before).toBeLessThanOrEqual(10)
-  expect(notifyCount() - before).toBeGreaterThanOrEqual(9)
+  expect(notifyCount() - initialCount).toBeLessThanOrEqual(10)
+  expect(notifyCount() - initialCount).toBeGreaterThanOrEqual(9)
 })
 
 test('reports node status, roles and pressure as kubectl prints them', () => {
@@ -307,7 +307,7 @@ test('reports a forbidden list and falls back to readable namespaces', () => {
 test('reports an unserved kind and watches it once it is served', () => {
   const { watches, discovery, nextValue } = setup()
   expect(nextValue().workloads.find(({ source }) => source.kind === 'Job')?.source.state).toBe('notServed')
-  discovery.set({ ...discovery.get(), resources: [...kinds, createResource('batch', 'jobs', 'Job')] })
+  discovery.set({ ...discovery.get(), resources: [...resources, createResource('batch', 'jobs', 'Job')] })
   watches.emitRows('jobs', ['Name', 'Status'], [['a', 'Failed']])
   expect(nextValue().workloads.find(({ source }) => source.kind === 'Job')?.tallies).toEqual([
     { state: 'Failed', count: 1, tone: 'bad', filter: 'status=Failed is:degraded' },
@@ -374,10 +374,10 @@ test('tolerates malformed objects', () => {
 test('sends objects that arrive just after the first value without the full debounce', () => {
   const { clock, watches, notifyCount } = setup()
   clock.advance(100)
-  const before = notifyCount()
+  const initialCount = notifyCount()
   watches.emitRows('pods', podColumns, [['a', '1/1', 'Running']])
   clock.advance(60)
   watches.get('pods').store.put(createItem({ name: 'b', cells: ['b', '1/1', 'Running'] }))
   clock.advance(60)
-  expect(notifyCount() - before).toBe(2)
+  expect(notifyCount() - initialCount).toBe(2)
 })

@@ -4,7 +4,7 @@ import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import { readCertificate } from './certificates.ts'
 
 const resource = { group: '', version: 'v1', resource: 'secrets' }
-const type = 'kubernetes.io/tls'
+const tlsType = 'kubernetes.io/tls'
 /** A page of Secrets is a few hundred kilobytes at most. */
 const pageSize = 100
 const maxSecrets = 5000
@@ -20,29 +20,29 @@ export async function listTlsCertificates(
 ): Promise<TlsSecretCertificates> {
   const items: ClusterCertificate[] = []
   const undecodable: string[] = []
-  let readCount = 0
+  let secretCount = 0
   let token = ''
   do {
     const page = await api.list(resource, {
-      fieldSelector: `type=${type}`,
+      fieldSelector: `type=${tlsType}`,
       limit: pageSize,
       continue: token,
       signal,
     })
     for (const object of page.items) {
-      if (textAt(object, 'type') !== type) continue
-      readCount++
+      if (textAt(object, 'type') !== tlsType) continue
+      secretCount++
       const entry = toCertificateEntry(object)
       if (entry === null)
         undecodable.push(`${textAt(object, 'metadata', 'namespace')}/${object.metadata.name}`)
       else items.push(entry)
     }
     token = page.continue
-  } while (token !== '' && readCount < maxSecrets)
+  } while (token !== '' && secretCount < maxSecrets)
   items.sort((a, b) => a.notAfter - b.notAfter)
   return {
     items,
-    secretCount: readCount,
+    secretCount,
     undecodable: undecodable.slice(0, maxUndecodableNames),
     isComplete: token === '',
   }

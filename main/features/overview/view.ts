@@ -1,25 +1,28 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { createFactStoreFactory, LiveView } from '#main/cluster/live/index.ts'
+import { defineSummaryStore, LiveView } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
-import type { OpenState, Overview } from '#shared/ipc/index.ts'
+import type { Overview, StreamSource } from '#shared/ipc/index.ts'
 import { isBuiltInGroup, kindInfo, kinds, primaryWorkloads } from '#shared/kinds/index.ts'
 import { readNode, summarizeNodes } from './nodes.ts'
 import { countByState, createHealthStoreFactory } from './workloads.ts'
 
 const debounceMs = 500
 
-const workloadQueries = primaryWorkloads.map(kind => ({ ...kind, stores: createHealthStoreFactory(kind) }))
+const workloadQueries = primaryWorkloads.map(kind => ({
+  ...kind,
+  storeFactory: createHealthStoreFactory(kind),
+}))
 const pvcInfo = kindInfo(kinds.volumeClaim)
-const pvcQuery = { ...pvcInfo, stores: createHealthStoreFactory(pvcInfo) }
-const nodeQuery = { group: '', kind: 'Node', stores: createFactStoreFactory('objects', readNode) }
+const pvcQuery = { ...pvcInfo, storeFactory: createHealthStoreFactory(pvcInfo) }
+const nodeQuery = { group: '', kind: 'Node', storeFactory: defineSummaryStore('objects', readNode) }
 
 /** Counts nodes, workloads and PVCs by state. */
 export function watchInventory(
   { watches, clock }: { readonly watches: Watches; readonly clock: Clock },
   api: ApiClient,
   notify: () => void,
-): OpenState<unknown, Overview> {
+): StreamSource<unknown, Overview> {
   const view = new LiveView({ api, watches, clock, notify, debounceMs, isLazy: true })
   const workloadWatches = workloadQueries.map(kind => ({ kind, watch: view.watchKind(kind) }))
   const pvcs = view.watchKind(pvcQuery)

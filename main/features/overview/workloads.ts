@@ -1,4 +1,4 @@
-import { createFactStoreFactory, type FactStore, type KindWatch } from '#main/cluster/live/index.ts'
+import { defineSummaryStore, type KindWatch, type SummaryStore } from '#main/cluster/live/index.ts'
 import type { StoreFactory } from '#main/cluster/watch/index.ts'
 import type { KindTallies, Tally } from '#shared/ipc/index.ts'
 import {
@@ -11,8 +11,8 @@ import {
 import { equalFilter } from './filters.ts'
 
 /** Stores one string for each object: its health state, a space, and its STATUS cell if the kind has one. */
-export function createHealthStoreFactory(info: KindInfo): StoreFactory<FactStore<string>> {
-  return createFactStoreFactory(needsObjectForHealth(info) ? 'objects' : 'table', (item, cell) => {
+export function createHealthStoreFactory(info: KindInfo): StoreFactory<SummaryStore<string>> {
+  return defineSummaryStore(needsObjectForHealth(info) ? 'objects' : 'table', (item, cell) => {
     return `${rowHealthOf(info, item, cell)?.state ?? 'none'} ${cell('status')}`
   })
 }

@@ -56,8 +56,8 @@ export class ContextIndex {
     const kinds = getSearchableKinds(resources)
       .filter(info => namespaces.length === 0 || info.namespaced)
       .filter(info => kind === null || (info.group === kind.group && info.kind === kind.kind))
-    const served = new Set(kinds.map(qualifiedName))
-    for (const name of this.#groups.keys()) if (!served.has(name)) this.#groups.delete(name)
+    const servedNames = new Set(kinds.map(qualifiedName))
+    for (const name of this.#groups.keys()) if (!servedNames.has(name)) this.#groups.delete(name)
     const skipped = failures.map(
       ({ groupVersion, error }): SkippedResource => ({
         context: this.api.context,

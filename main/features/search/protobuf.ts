@@ -28,7 +28,10 @@ export function isProtobuf(body: Buffer): boolean {
 /** Entries are decoded while they are iterated. @throws AppError for a malformed message */
 export function decodeMetadataList(body: Buffer): MetadataPage {
   const list = (): Message => new Message(body, magic.length, body.length).find(fields.raw)
-  return { entries: decodeEntries(list()), continue: list().find(fields.metadata).find(fields.continue).text() }
+  return {
+    entries: decodeEntries(list()),
+    continue: list().find(fields.metadata).find(fields.continue).text(),
+  }
 }
 
 function* decodeEntries(list: Message): Generator<ObjectEntry> {
@@ -73,12 +76,12 @@ class Message {
   /** Returns the next length-delimited field (wire type 2). Skips integer fields (wire type 0). */
   next(): Message | null {
     while (this.#position < this.#end) {
-      const tag = this.#varint()
-      const value = this.#varint()
+      const tag = this.#readVarint()
+      const value = this.#readVarint()
       if (tag % 8 === 0) continue
       const start = this.#position
       this.#position += value
-      if (tag % 8 !== 2 || this.#position > this.#end) throw malformed()
+      if (tag % 8 !== 2 || this.#position > this.#end) throw malformedError()
       return new Message(this.#bytes, start, this.#position, tag >>> 3)
     }
     return null
@@ -99,17 +102,17 @@ class Message {
     return this.#bytes.toString('latin1', this.#position, last.#end)
   }
 
-  #varint(): number {
+  #readVarint(): number {
     let value = 0
     for (let factor = 1; this.#position < this.#end && factor < 2 ** 70; factor *= 128) {
       const byte = this.#bytes[this.#position++] ?? 0
       value += (byte & 127) * factor
       if (byte < 128) return value
     }
-    throw malformed()
+    throw malformedError()
   }
 }
 
-function malformed(): AppError {
+function malformedError(): AppError {
   return appError('serverFault', 'The API server response is not valid protobuf.')
 }

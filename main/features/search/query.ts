@@ -26,12 +26,12 @@ export function parseQuery(text: string): Query {
     .flatMap(term => term.toLowerCase().split('/'))
     .filter(keyword => keyword !== '')
   const parsed = parseLabelSelector(terms.filter(isSelector).join(','))
-  if (!parsed.ok) return invalid(`Invalid label selector: ${parsed.problem.message}.`)
-  if (keywords.length > maxKeywords) return invalid(`A search can have at most ${maxKeywords} words.`)
+  if (!parsed.ok) return invalidQuery(`Invalid label selector: ${parsed.problem.message}.`)
+  if (keywords.length > maxKeywords) return invalidQuery(`A search can have at most ${maxKeywords} words.`)
   return { keywords, selector: parsed.selector, error: '' }
 }
 
-function invalid(error: string): Query {
+function invalidQuery(error: string): Query {
   return { keywords: [], selector: [], error }
 }
 

@@ -16,7 +16,7 @@ const createResource = (kind: string, group = '', shortNames: string[] = []): Re
   ...{ categories: [], namespaced: true, verbs: ['list'], preferred: true, subresources: [] },
 })
 const object = (name: string, labels = {}, namespace = 'shop') => ({ metadata: { name, namespace, labels } })
-const builtIn = [
+const builtInResources = [
   createResource('Pod'),
   createResource('ReplicaSet', 'apps'),
   createResource('Deployment', 'apps', ['deploy']),
@@ -25,7 +25,7 @@ const builtIn = [
 
 type List = readonly object[] | Error | Promise<readonly object[]>
 
-function setup(lists: Record<string, List>, resources = [...builtIn, createResource('Event')]) {
+function setup(lists: Record<string, List>, resources = [...builtInResources, createResource('Event')]) {
   const state = new Observable<SessionState>({ context: 'a', phase: 'ready', since: 0 })
   const sessions = new Observable([state.get()])
   const requests: ApiRequest[] = []
@@ -64,9 +64,9 @@ function setup(lists: Record<string, List>, resources = [...builtIn, createResou
   return { open, requests, load, state, idleTimers }
 }
 
-const names = ({ hits }: SearchResults) => hits.map(({ kind, name }) => `${kind} ${name}`)
+const hitNames = ({ hits }: SearchResults) => hits.map(({ kind, name }) => `${kind} ${name}`)
 const neverResolves = new Promise<readonly object[]>(() => undefined)
-const shop = {
+const shopLists = {
   pods: [object('web-1-a', { app: 'web' }), object('web'), object('my-web', { app: 'other' }, 'lab')],
   replicasets: [object('web-1', { app: 'web' })],
   deployments: [object('web-admin'), object('web', { app: 'web', tier: 'front' })],
@@ -93,7 +93,7 @@ describe('matching', () => {
     ['app!=web lab', ['Pod my-web']],
     ['site', ['Helm release site', 'Secret sh.helm.release.v1.site.v1', 'Secret sh.helm.release.v1.site.v2']],
   ])('finds %s', async (text, expected) => {
-    expect(names(await setup(shop).open(text).waitForPending(0))).toEqual(expected)
+    expect(hitNames(await setup(shopLists).open(text).waitForPending(0))).toEqual(expected)
   })
 
   it.each(['app in (a', '=web', 'a=b=c', 'a b c d e f g h i'])('rejects %s', text => {
@@ -103,13 +103,13 @@ describe('matching', () => {
   it('keeps the best matches when there are more than the limit', async () => {
     const pods = Array.from({ length: 500 }, (_, index) => object(`web-${499 - index}`))
     const results = await setup({ pods }).open('web', 2).waitForPending(0)
-    expect([results.total, ...names(results)]).toEqual([500, 'Pod web-0', 'Pod web-1'])
+    expect([results.total, ...hitNames(results)]).toEqual([500, 'Pod web-0', 'Pod web-1'])
   })
 })
 
 describe('the index', () => {
   it('sends no requests until the query is valid, then reuses the index', async () => {
-    const { open, requests } = setup(shop)
+    const { open, requests } = setup(shopLists)
     const { stream, waitForPending, values } = open(' ')
     await waitForPending(0)
     stream.update('app in (')
@@ -145,17 +145,17 @@ describe('the index', () => {
 
   it('reports the best match as final only when no loading kind can outrank it', async () => {
     expect(
-      await setup({ ...shop, pods: neverResolves })
+      await setup({ ...shopLists, pods: neverResolves })
         .open('web')
         .waitForPending(1),
     ).toMatchObject({ isBestFinal: true })
     expect(
-      await setup({ ...shop, deployments: neverResolves })
+      await setup({ ...shopLists, deployments: neverResolves })
         .open('web')
         .waitForPending(1),
     ).toMatchObject({ isBestFinal: false })
     expect(
-      await setup({ ...shop, pods: neverResolves })
+      await setup({ ...shopLists, pods: neverResolves })
         .open('we')
         .waitForPending(1),
     ).toMatchObject({ isBestFinal: false })
@@ -165,7 +165,7 @@ describe('the index', () => {
     ['nothing happens', 1],
     ['the idle timeout expires', 0],
     ['the context closes', 0],
-  ])('when %s between searches, the second starts with %i cached objects', async (event, cached) => {
+  ])('when %s between searches, the second starts with %i cached objects', async (event, cachedCount) => {
     const lists: Record<string, List> = { pods: [object('web')] }
     const { open, state, idleTimers } = setup(lists)
     const first = open('web')
@@ -175,7 +175,7 @@ describe('the index', () => {
     if (event === 'the context closes')
       for (const phase of ['closed', 'ready'] as const) state.set({ ...state.get(), phase })
     lists.pods = neverResolves
-    expect(await open('web').waitForPending(1)).toMatchObject({ total: cached, isBestFinal: false })
+    expect(await open('web').waitForPending(1)).toMatchObject({ total: cachedCount, isBestFinal: false })
   })
 
   it('reports the kinds that failed or exceed the size limit', async () => {

@@ -1,6 +1,6 @@
 import type { ApiClient, Contexts } from '#main/cluster/api/index.ts'
 import type { Clock, Timer, Unsubscribe } from '#shared/async/index.ts'
-import type { Contract, OpenState, ParamsOf, SearchResults, SkippedResource } from '#shared/ipc/index.ts'
+import type { Contract, ParamsOf, SearchResults, SkippedResource, StreamSource } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { ContextIndex } from './contextIndex.ts'
 import type { IndexCache, IndexLease } from './indexCache.ts'
@@ -27,7 +27,7 @@ interface Source {
 const throttleMs = 60
 
 /** One search session, such as an open palette. It reads only contexts that are already open. */
-export class SearchStream implements OpenState<string, SearchResults> {
+export class SearchStream implements StreamSource<string, SearchResults> {
   readonly #options: SearchStreamOptions
   readonly #sources = new Map<ContextId, Source>()
   readonly #unsubscribe: Unsubscribe
@@ -36,7 +36,7 @@ export class SearchStream implements OpenState<string, SearchResults> {
   #isRunning = false
   #isDirty = false
   #isClosed = false
-  #next: SearchResults | undefined
+  #unsentResults: SearchResults | undefined
 
   constructor(options: SearchStreamOptions) {
     this.#options = options
@@ -46,9 +46,9 @@ export class SearchStream implements OpenState<string, SearchResults> {
   }
 
   take(): SearchResults | undefined {
-    const next = this.#next
-    this.#next = undefined
-    return next
+    const results = this.#unsentResults
+    this.#unsentResults = undefined
+    return results
   }
 
   update(text: string): void {
@@ -77,7 +77,7 @@ export class SearchStream implements OpenState<string, SearchResults> {
       this.#isDirty = false
       const results = await this.#search(this.#text)
       if (results.text !== this.#text || this.#isClosed) continue
-      this.#next = results
+      this.#unsentResults = results
       this.#options.notify()
     }
     this.#isRunning = false
@@ -111,15 +111,15 @@ export class SearchStream implements OpenState<string, SearchResults> {
   /** Tracks contexts as they open, connect and close. Returns the preferred context first. */
   #syncSources(): readonly Source[] {
     const { contexts, cache, params } = this.#options
-    const open = contexts.sessions
+    const apis = contexts.sessions
       .get()
       .filter(
         ({ phase, context }) => phase !== 'closed' && (params.kind === null || context === params.context),
       )
       .map(({ context }) => contexts.get(context))
       .sort((a, b) => Number(b.context === params.context) - Number(a.context === params.context))
-    for (const [context, { api }] of this.#sources) if (!open.includes(api)) this.#remove(context)
-    return open.map(api => {
+    for (const [context, { api }] of this.#sources) if (!apis.includes(api)) this.#remove(context)
+    return apis.map(api => {
       const source = this.#sources.get(api.context) ?? {
         api,
         unsubscribe: api.discovery.subscribe(this.#schedule),

@@ -65,7 +65,7 @@ async function pollExitCode(
   restarts: number,
   signal: AbortSignal,
 ): Promise<number | null> {
-  for (let waited = 0; waited < exitCodeTimeoutMs; waited += pollIntervalMs) {
+  for (let waitedMs = 0; waitedMs < exitCodeTimeoutMs; waitedMs += pollIntervalMs) {
     try {
       const code = exitCodeOf(await readPod(api, { namespace, pod }, signal), container, restarts)
       if (code !== null) return code

@@ -18,7 +18,7 @@ import { createShellSource } from './shellSource.ts'
 export interface TerminalsOptions {
   readonly contexts: OpenContexts
   readonly clock: Clock
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 export interface Terminals {
@@ -26,8 +26,8 @@ export interface Terminals {
   close(): void
 }
 
-export function createTerminals({ contexts, clock, onBug }: TerminalsOptions): Terminals {
-  const registry = new TerminalRegistry({ clock, onBug })
+export function createTerminals({ contexts, clock, onInternalError }: TerminalsOptions): Terminals {
+  const registry = new TerminalRegistry({ clock, onInternalError })
   /** @throws AppError if the context is not open or is read-only */
   const getWritableApi = (context: ContextId, purpose: string): ApiClient => {
     const api = contexts.get(context)

@@ -12,7 +12,7 @@ interface LiveTerminalOptions {
   readonly clock: Clock
   /** Called whenever `terminal` changes. */
   readonly onChange: () => void
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 const outputBufferBytes = 1024 * 1024
@@ -27,7 +27,7 @@ export class LiveTerminal {
   #abortController = new AbortController()
   /** Resolves once the current connection is open. */
   #process = Promise.withResolvers<RemoteProcess>()
-  #input: Promise<void> = Promise.resolve()
+  #inputQueue: Promise<void> = Promise.resolve()
   #pendingBytes = 0
 
   constructor(options: LiveTerminalOptions) {
@@ -98,7 +98,7 @@ export class LiveTerminal {
     this.#size = size
     this.#abortController = new AbortController()
     this.#process = Promise.withResolvers()
-    this.#input = Promise.resolve()
+    this.#inputQueue = Promise.resolve()
     const { exitCode: _code, reason: _reason, endedAt: _at, ...rest } = this.#terminal
     this.output.setEnded(false)
     const { clock } = this.#options
@@ -108,7 +108,7 @@ export class LiveTerminal {
 
   /** Describes what remains in the cluster after the terminal ends. An empty string clears it. */
   setLeftover(leftover: string): void {
-    const { leftover: _before, ...rest } = this.#terminal
+    const { leftover: _leftover, ...rest } = this.#terminal
     this.#set(leftover === '' ? rest : { ...rest, leftover })
   }
 
@@ -120,7 +120,7 @@ export class LiveTerminal {
   #connect(): void {
     // Avoid an unhandled rejection if nothing awaits the process.
     this.#process.promise.catch(() => undefined)
-    this.#run(this.#abortController.signal).catch(this.#options.onBug)
+    this.#run(this.#abortController.signal).catch(this.#options.onInternalError)
   }
 
   async #run(signal: AbortSignal): Promise<void> {
@@ -130,7 +130,7 @@ export class LiveTerminal {
     try {
       const report = (progress: string): void => this.#set({ ...this.#terminal, progress })
       const { process, fetchExitCode, ...details } = await source.connect(initialSize, report, signal)
-      const { progress: _done, ...rest } = this.#terminal
+      const { progress: _progress, ...rest } = this.#terminal
       this.#set({ ...rest, ...details, phase: 'open' })
       if (details.isTty && this.#size !== initialSize) process.resize(this.#size.columns, this.#size.rows)
       processResolvers.resolve(process)
@@ -143,7 +143,7 @@ export class LiveTerminal {
       )
     } catch (error) {
       const appError = isAppError(error) ? error : new AppError(errorBody(error))
-      if (!isAppError(error) && !signal.aborted) this.#options.onBug(error)
+      if (!isAppError(error) && !signal.aborted) this.#options.onInternalError(error)
       const wasOpen = this.#terminal.phase === 'open'
       processResolvers.reject(appError)
       const isLost = wasOpen && appError.body.reason === 'OutcomeUnknown'
@@ -159,15 +159,15 @@ export class LiveTerminal {
   }
 
   #finish(result: Pick<Terminal, 'phase' | 'exitCode' | 'reason'>, canReopen: boolean): void {
-    const { progress: _last, ...rest } = this.#terminal
+    const { progress: _progress, ...rest } = this.#terminal
     this.#set({ ...rest, ...result, canReopen, endedAt: this.#options.clock.now() })
     this.output.setEnded(true)
   }
 
   #enqueue(work: (process: RemoteProcess) => Promise<void>): Promise<void> {
     const { promise } = this.#process
-    const done = this.#input.then(async () => work(await promise))
-    this.#input = done.catch(() => undefined)
+    const done = this.#inputQueue.then(async () => work(await promise))
+    this.#inputQueue = done.catch(() => undefined)
     return done
   }
 

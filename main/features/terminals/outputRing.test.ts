@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { systemClock } from '#shared/async/index.ts'
-import type { OpenState, TerminalOutput } from '#shared/ipc/index.ts'
+import type { StreamSource, TerminalOutput } from '#shared/ipc/index.ts'
 import { OutputRing } from './outputRing.ts'
 
 const capacity = 256 * 1024
-const pattern = (from: number, length: number): Uint8Array =>
+const testBytes = (from: number, length: number): Uint8Array =>
   Uint8Array.from({ length }, (_, index) => ((from + index) * 31) % 251)
 const isSettled = async (promise: Promise<unknown>): Promise<boolean> =>
   Promise.race([promise.then(() => true), new Promise<boolean>(resolve => setImmediate(resolve, false))])
@@ -13,7 +13,11 @@ function createRing(): OutputRing {
   return new OutputRing(systemClock, capacity)
 }
 
-function drain(reader: OpenState<unknown, TerminalOutput>): { bytes: Buffer; from: number; skipped: number } {
+function drain(reader: StreamSource<unknown, TerminalOutput>): {
+  bytes: Buffer
+  from: number
+  skipped: number
+} {
   const parts: Uint8Array[] = []
   let [from, skipped] = [-1, 0]
   for (let value = reader.take(); value !== undefined; value = reader.take()) {
@@ -29,18 +33,18 @@ it.each([1, 1000, 65_535, 65_536, 65_537, 200_000, 262_143, 262_144, 262_145, 70
   async total => {
     const output = createRing()
     for (let offset = 0; offset < total; offset += 10_007)
-      await output.push(pattern(offset, Math.min(10_007, total - offset)))
+      await output.push(testBytes(offset, Math.min(10_007, total - offset)))
     expect(output.end).toBe(total)
     const { bytes, from, skipped } = drain(output.read(0, () => undefined))
     const retained = Math.min(total, capacity)
     expect([from, skipped, bytes.byteLength]).toEqual([total - retained, total - retained, retained])
-    expect(bytes.equals(pattern(from, retained))).toBe(true)
+    expect(bytes.equals(testBytes(from, retained))).toBe(true)
   },
 )
 
 it('returns at most 64 KB per read and notifies if more is available', async () => {
   const output = createRing()
-  await output.push(pattern(0, 100_000))
+  await output.push(testBytes(0, 100_000))
   let notifications = 0
   const reader = output.read(0, () => notifications++)
   expect(reader.take()?.bytes.byteLength).toBe(65_536)
@@ -51,36 +55,36 @@ it('returns at most 64 KB per read and notifies if more is available', async () 
 
 it('starts at the requested offset, clamped to the end', async () => {
   const output = createRing()
-  await output.push(pattern(0, 1000))
-  expect(drain(output.read(900, () => undefined)).bytes.equals(pattern(900, 100))).toBe(true)
+  await output.push(testBytes(0, 1000))
+  expect(drain(output.read(900, () => undefined)).bytes.equals(testBytes(900, 100))).toBe(true)
   const pastEnd = output.read(5000, () => undefined)
   expect(pastEnd.take()).toBeUndefined()
-  await output.push(pattern(1000, 10))
+  await output.push(testBytes(1000, 10))
   expect(pastEnd.take()).toMatchObject({ from: 1000, skipped: 0 })
 })
 
 it('waits for an active reader, so that it loses nothing', async () => {
   const output = createRing()
   const reader = output.read(0, () => undefined)
-  await output.push(pattern(0, capacity))
-  const pendingPush = output.push(pattern(capacity, 10_000))
+  await output.push(testBytes(0, capacity))
+  const pendingPush = output.push(testBytes(capacity, 10_000))
   expect(await isSettled(pendingPush)).toBe(false)
   const first = reader.take()
   expect(await isSettled(pendingPush)).toBe(true)
   const rest = drain(reader)
-  const all = Buffer.concat([first?.bytes ?? new Uint8Array(), rest.bytes])
+  const allBytes = Buffer.concat([first?.bytes ?? new Uint8Array(), rest.bytes])
   expect(rest.skipped).toBe(0)
-  expect(all.equals(pattern(0, capacity + 10_000))).toBe(true)
+  expect(allBytes.equals(testBytes(0, capacity + 10_000))).toBe(true)
 })
 
 it('wakes all blocked writers when a reader advances', async () => {
   const output = createRing()
   const reader = output.read(0, () => undefined)
-  await output.push(pattern(0, capacity))
+  await output.push(testBytes(0, capacity))
   const writers = [
-    output.push(pattern(0, 1000)),
-    output.push(pattern(0, 1000)),
-    output.push(pattern(0, 1000)),
+    output.push(testBytes(0, 1000)),
+    output.push(testBytes(0, 1000)),
+    output.push(testBytes(0, 1000)),
   ]
   for (const writer of writers) expect(await isSettled(writer)).toBe(false)
   reader.take()
@@ -100,24 +104,24 @@ it('stops waiting for an idle or closed reader', async () => {
     },
   }
   const output = new OutputRing(clock, capacity)
-  const frozen = output.read(0, () => undefined)
-  await output.push(pattern(0, capacity))
-  const first = output.push(pattern(0, 10))
+  const idleReader = output.read(0, () => undefined)
+  await output.push(testBytes(0, capacity))
+  const first = output.push(testBytes(0, 10))
   expect(await isSettled(first)).toBe(false)
   now += 5000
   for (const run of timers.splice(0)) run()
   expect(await isSettled(first)).toBe(true)
-  expect(frozen.take()?.skipped).toBe(10)
-  const second = output.push(pattern(0, capacity + 1))
+  expect(idleReader.take()?.skipped).toBe(10)
+  const second = output.push(testBytes(0, capacity + 1))
   expect(await isSettled(second)).toBe(false)
-  frozen.close()
+  idleReader.close()
   expect(await isSettled(second)).toBe(true)
 })
 
 it('reports the end of output once and can resume afterward', async () => {
   const output = createRing()
   const reader = output.read(0, () => undefined)
-  await output.push(pattern(0, 5))
+  await output.push(testBytes(0, 5))
   output.setEnded(true)
   expect(reader.take()).toMatchObject({ isEnded: true })
   expect(reader.take()).toBeUndefined()

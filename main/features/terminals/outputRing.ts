@@ -1,5 +1,5 @@
 import type { Clock } from '#shared/async/index.ts'
-import type { OpenState, TerminalOutput } from '#shared/ipc/index.ts'
+import type { StreamSource, TerminalOutput } from '#shared/ipc/index.ts'
 
 const initialCapacity = 64 * 1024
 const maxChunkBytes = 64 * 1024
@@ -67,7 +67,7 @@ export class OutputRing {
   }
 
   /** @param from offset of the first byte to read */
-  read(from: number, notify: () => void): OpenState<unknown, TerminalOutput> {
+  read(from: number, notify: () => void): StreamSource<unknown, TerminalOutput> {
     const reader: Reader = {
       offset: Math.min(from, this.#end),
       lastReadAt: this.#clock.elapsed(),
@@ -126,9 +126,9 @@ export class OutputRing {
     this.#ensureCapacity(bytes.byteLength)
     const size = this.#buffer.byteLength
     const position = this.#end % size
-    const first = Math.min(bytes.byteLength, size - position)
-    this.#buffer.set(bytes.subarray(0, first), position)
-    this.#buffer.set(bytes.subarray(first), 0)
+    const headLength = Math.min(bytes.byteLength, size - position)
+    this.#buffer.set(bytes.subarray(0, headLength), position)
+    this.#buffer.set(bytes.subarray(headLength), 0)
     this.#end += bytes.byteLength
     this.#notifyReaders()
   }
@@ -151,9 +151,9 @@ export class OutputRing {
     const size = this.#buffer.byteLength
     if (bytes.byteLength === 0) return bytes
     const position = from % size
-    const first = this.#buffer.subarray(position, Math.min(size, position + bytes.byteLength))
-    bytes.set(first)
-    bytes.set(this.#buffer.subarray(0, bytes.byteLength - first.byteLength), first.byteLength)
+    const head = this.#buffer.subarray(position, Math.min(size, position + bytes.byteLength))
+    bytes.set(head)
+    bytes.set(this.#buffer.subarray(0, bytes.byteLength - head.byteLength), head.byteLength)
     return bytes
   }
 

@@ -58,10 +58,10 @@ export interface PodRef {
   readonly pod: string
 }
 
-const pods = { group: '', version: 'v1', resource: 'pods' }
+const podResource = { group: '', version: 'v1', resource: 'pods' }
 
 export function podPath({ namespace, pod }: PodRef, subresource?: string): string {
-  return resourcePath(pods, { namespace, name: pod, ...(subresource && { subresource }) })
+  return resourcePath(podResource, { namespace, name: pod, ...(subresource && { subresource }) })
 }
 
 export function parsePod(value: unknown): Pod | null {
@@ -147,7 +147,7 @@ export function describeWaiting(
   return { message: `${subject} is waiting${suffix}.`, ...(message === '' ? {} : { causes: [message] }) }
 }
 
-const nodes = { group: '', version: 'v1', resource: 'nodes' }
+const nodeResource = { group: '', version: 'v1', resource: 'nodes' }
 const osLabel = 'kubernetes.io/os'
 
 export function isWindowsPod({ spec }: Pod): boolean {
@@ -157,7 +157,7 @@ export function isWindowsPod({ spec }: Pod): boolean {
 /** Returns false if the Node cannot be read. */
 export async function isOnWindowsNode(api: ApiClient, { spec }: Pod, signal: AbortSignal): Promise<boolean> {
   if (spec.nodeName === '') return false
-  const path = resourcePath(nodes, { name: spec.nodeName })
+  const path = resourcePath(nodeResource, { name: spec.nodeName })
   const node = await getJson(api, path, `read node ${spec.nodeName}`, signal).catch(ignoreErrors())
   return textAt(node, 'metadata', 'labels', osLabel) === 'windows'
 }

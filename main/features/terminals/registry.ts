@@ -7,7 +7,7 @@ import type { Size, TerminalSource } from './terminalSource.ts'
 
 interface RegistryOptions {
   readonly clock: Clock
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 /** Each terminal uses a connection and buffers up to 1 MB of output. */
@@ -18,7 +18,7 @@ export class TerminalRegistry {
   readonly list = new Observable<TerminalList>({ terminals: [], leftoverPods: [] })
   readonly #options: RegistryOptions
   readonly #terminals = new Map<string, LiveTerminal>()
-  #reserved = 0
+  #reservedCount = 0
   #leftoverPods: readonly LeftoverPod[] = []
 
   constructor(options: RegistryOptions) {
@@ -31,16 +31,16 @@ export class TerminalRegistry {
    */
   reserve(): () => void {
     this.#assertCapacity()
-    this.#reserved += 1
+    this.#reservedCount += 1
     let isReserved = true
     return () => {
-      if (isReserved) this.#reserved -= 1
+      if (isReserved) this.#reservedCount -= 1
       isReserved = false
     }
   }
 
   #assertCapacity(): void {
-    if (this.#terminals.size + this.#reserved < maxTerminals) return
+    if (this.#terminals.size + this.#reservedCount < maxTerminals) return
     const message = `You have reached the limit of ${maxTerminals} terminals. Close a terminal first.`
     throw appError('invalid', message, 'TooManyTerminals')
   }

@@ -85,8 +85,8 @@ async function tryShell(
   }
 }
 
-function noShellError({ container, podName }: ShellSearch, tried: string): AppError {
-  const message = `Container ${container} of Pod ${podName} has no shell (tried ${tried}). Use a debug container instead.`
+function noShellError({ container, podName }: ShellSearch, shells: string): AppError {
+  const message = `Container ${container} of Pod ${podName} has no shell (tried ${shells}). Use a debug container instead.`
   return appError('gone', message, 'NoShell')
 }
 

@@ -14,7 +14,7 @@ type TransferRequest = ParamsOf<Contract['transfers.start']>
 export interface RegistryOptions {
   readonly clock: Clock
   readonly localPaths: LocalPaths
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 /** More concurrent transfers would only slow each other down. */
@@ -35,7 +35,7 @@ export class TransferRegistry {
 
   /** @throws AppError if a path is not absolute or too many transfers are running */
   start(session: ClusterSession, request: TransferRequest): { readonly id: string } {
-    const { clock, localPaths, onBug } = this.#options
+    const { clock, localPaths, onInternalError } = this.#options
     const { context, namespace, pod, container, direction, overwrite } = request
     const isDownload = direction === 'fromContainer'
     const source = isDownload ? normalizeContainerPath(request.source) : request.source
@@ -49,11 +49,11 @@ export class TransferRegistry {
       (isDownload ? copyFromContainer : copyToContainer)({ ...copy, ...controls })
     const transfer = new RunningTransfer(
       { ...target, id, direction, source, destination, startedAt: clock.now() },
-      { clock, session, onBug, onChange: () => this.#refresh(), work },
+      { clock, session, onInternalError, onChange: () => this.#publish(), work },
     )
     this.#transfers.set(id, transfer)
     this.#pruneFinished()
-    this.#refresh()
+    this.#publish()
     return { id }
   }
 
@@ -67,16 +67,16 @@ export class TransferRegistry {
     if (this.#find(id).state.phase === 'running')
       throw appError('invalid', 'This transfer is in progress. Cancel it first.')
     this.#transfers.delete(id)
-    this.#refresh()
+    this.#publish()
   }
 
   /** Cancels all transfers and waits up to `closeTimeoutMs` for their cleanup. */
   async close(): Promise<void> {
-    const all = [...this.#transfers.values()]
-    for (const transfer of all) transfer.cancel('Gatehouse was closed.')
+    const transfers = [...this.#transfers.values()]
+    for (const transfer of transfers) transfer.cancel('Gatehouse was closed.')
     const { promise: timeout, resolve } = Promise.withResolvers<void>()
     const timer = this.#options.clock.after(closeTimeoutMs, resolve)
-    await Promise.race([timeout, Promise.all(all.map(({ done }) => done))])
+    await Promise.race([timeout, Promise.all(transfers.map(({ done }) => done))])
     timer.cancel()
   }
 
@@ -93,7 +93,7 @@ export class TransferRegistry {
     }
   }
 
-  #refresh(): void {
+  #publish(): void {
     this.list.set({ transfers: [...this.#transfers.values()].map(({ state }) => state).reverse() })
   }
 }

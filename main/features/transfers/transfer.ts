@@ -4,7 +4,14 @@ import { AppError, isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { Transfer } from '#shared/ipc/index.ts'
 import type { CopyRequest, Progress } from './copies/copy.ts'
 
-const noProgress = { bytes: 0, totalBytes: null, bytesPerSecond: 0, files: 0, skipped: [], skippedCount: 0 }
+const noProgress = {
+  bytes: 0,
+  totalBytes: null,
+  bytesPerSecond: 0,
+  fileCount: 0,
+  skipped: [],
+  skippedCount: 0,
+}
 
 export type TransferStart = Omit<Transfer, keyof typeof noProgress | 'phase'>
 
@@ -14,7 +21,7 @@ export interface TransferOptions {
   /** Performs the copy. Must stop when the signal aborts. */
   readonly work: (controls: Pick<CopyRequest, 'signal' | 'progress'>) => Promise<void>
   readonly onChange: () => void
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }
 
 const maxSkippedEntries = 200
@@ -33,7 +40,7 @@ export class RunningTransfer {
   #state: Transfer
   #bytes = 0
   #totalBytes: number | null = null
-  #files = 0
+  #fileCount = 0
   #skippedCount = 0
   #timer: Timer
 
@@ -53,17 +60,17 @@ export class RunningTransfer {
   }
 
   async #run(): Promise<void> {
-    const { session, work, onBug } = this.#options
+    const { session, work, onInternalError } = this.#options
     const unsubscribe = session.state.subscribe(({ phase }) => {
       if (phase === 'closed') this.cancel('The transfer was canceled because the context was closed.')
     })
     try {
       await work({ signal: this.#abortController.signal, progress: this.#progress })
-      this.#end({ phase: 'done' })
+      this.#finish({ phase: 'done' })
     } catch (error) {
       const isExpected = isAppError(error) || isCancelled(error)
-      if (!isExpected) onBug(error)
-      this.#end(this.#toFailure(error))
+      if (!isExpected) onInternalError(error)
+      this.#finish(this.#toFailure(error))
     } finally {
       unsubscribe()
     }
@@ -88,7 +95,7 @@ export class RunningTransfer {
       this.#bytes += bytes
     },
     onEntry: () => {
-      this.#files++
+      this.#fileCount++
     },
     onSkipped: (path, reason) => {
       this.#skippedCount++
@@ -103,22 +110,22 @@ export class RunningTransfer {
     this.#samples.push({ time: now, bytes: this.#bytes })
     while (this.#samples.length > 2 && (this.#samples[0]?.time ?? now) < now - rateWindowMs)
       this.#samples.shift()
-    this.#publish({ bytesPerSecond: this.#rate() })
+    this.#publish({ bytesPerSecond: this.#computeRate() })
   }
 
-  #rate(): number {
+  #computeRate(): number {
     const [first, last] = [this.#samples[0], this.#samples.at(-1)]
     if (first === undefined || last === undefined || last.time === first.time) return 0
     return Math.round((1000 * (last.bytes - first.bytes)) / (last.time - first.time))
   }
 
-  #end(outcome: Pick<Transfer, 'phase' | 'reason'>): void {
+  #finish(outcome: Pick<Transfer, 'phase' | 'reason'>): void {
     this.#timer.cancel()
     this.#publish({ ...outcome, bytesPerSecond: 0, endedAt: this.#options.clock.now() })
   }
 
   #publish(change: Partial<Transfer>): void {
-    const counts = { bytes: this.#bytes, totalBytes: this.#totalBytes, files: this.#files }
+    const counts = { bytes: this.#bytes, totalBytes: this.#totalBytes, fileCount: this.#fileCount }
     const isSame = this.#state.skippedCount === this.#skippedCount
     const skipped = isSame ? this.#state.skipped : [...this.#skipped]
     this.#state = { ...this.#state, ...counts, skipped, skippedCount: this.#skippedCount, ...change }

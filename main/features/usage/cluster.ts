@@ -3,9 +3,9 @@ import type {
   ClusterUsage,
   MetricsState,
   NamespaceUsage,
-  OpenState,
   PodUsage,
   QuotaEntry,
+  StreamSource,
 } from '#shared/ipc/index.ts'
 import { nodeResourceStores, type PodResources, podResourceStores, quotaResourceStores } from './resources.ts'
 import type { UsageStreamOptions } from './rows.ts'
@@ -25,23 +25,23 @@ const maxIncompletePods = 500
 const debounceMs = 2000
 
 /** Streams the requests, limits and usage of all nodes and namespaces. */
-export function watchClusterUsage(options: UsageStreamOptions): OpenState<unknown, ClusterUsage> {
+export function watchClusterUsage(options: UsageStreamOptions): StreamSource<unknown, ClusterUsage> {
   const { feed } = options
   const view = new LiveView({ ...options, debounceMs, isLazy: true })
-  const pods = view.watchKind({ group: '', kind: 'Pod', stores: podResourceStores })
-  const nodes = view.watchKind({ group: '', kind: 'Node', stores: nodeResourceStores })
-  const quotas = view.watchKind({ group: '', kind: 'ResourceQuota', stores: quotaResourceStores })
+  const pods = view.watchKind({ group: '', kind: 'Pod', storeFactory: podResourceStores })
+  const nodes = view.watchKind({ group: '', kind: 'Node', storeFactory: nodeResourceStores })
+  const quotas = view.watchKind({ group: '', kind: 'ResourceQuota', storeFactory: quotaResourceStores })
   const subscriptions = [
     view.register(feed.subscribe([{ kind: 'pods', namespace: '' }], view.onChange)),
     view.register(feed.subscribe([{ kind: 'nodes', namespace: '' }], view.onChange)),
   ]
   return view.start(() => {
     const podSource = pods.source()
-    const { byNode, byNamespace, incomplete } = aggregatePods(pods.facts, options)
-    const nodeList = nodes.facts
+    const { byNode, byNamespace, incomplete } = aggregatePods(pods.summaries, options)
+    const nodeList = nodes.summaries
       .slice(0, maxNodes)
       .map(node => toNodeUsage(node, byNode.get(node.name), feed.nodes.items.get(`/${node.name}`), podSource))
-    const namespaces = buildNamespaceUsage(byNamespace, quotas.facts)
+    const namespaces = buildNamespaceUsage(byNamespace, quotas.summaries)
     return {
       metrics: getWorstMetricsState(subscriptions.map(subscription => subscription.state())),
       sources: [podSource, nodes.source(), quotas.source()],
@@ -91,9 +91,15 @@ function buildNamespaceUsage(
   const quotasByNamespace = Map.groupBy(quotas, ({ namespace }) => namespace)
   const names = [...new Set([...totalsByNamespace.keys(), ...quotasByNamespace.keys()])].sort()
   return names.map(name => {
-    const { requests, limits, used, pods, incomplete } = totalsByNamespace.get(name) ?? createEmptyTotals()
+    const {
+      requests,
+      limits,
+      used,
+      pods: podCount,
+      incomplete: incompleteCount,
+    } = totalsByNamespace.get(name) ?? createEmptyTotals()
     const entries = quotasByNamespace.get(name)?.flatMap(quota => quota.entries) ?? []
-    return { name, pods, incomplete, quotas: entries, ...toUsageValues(used, requests, limits) }
+    return { name, podCount, incompleteCount, quotas: entries, ...toUsageValues(used, requests, limits) }
   })
 }
 
@@ -102,7 +108,7 @@ const severityOrder: readonly MetricsState['state'][] = ['failing', 'denied', 'l
 /** Returns the state that most needs the user's attention. */
 export function getWorstMetricsState(states: readonly MetricsState[]): MetricsState {
   const sorted = [...states].sort((a, b) => severityOrder.indexOf(a.state) - severityOrder.indexOf(b.state))
-  const [first] = sorted
-  if (first === undefined) throw new Error('expected at least one metrics state')
-  return first
+  const [worstState] = sorted
+  if (worstState === undefined) throw new Error('expected at least one metrics state')
+  return worstState
 }

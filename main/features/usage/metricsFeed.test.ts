@@ -91,9 +91,9 @@ test('shares one poll among subscribers and stops after the last one closes', as
   expect(requestedPaths.length).toBeGreaterThanOrEqual(4)
   expect(requestedPaths.length).toBeLessThanOrEqual(5)
   for (const subscription of subscriptions) subscription.close()
-  const before = requestedPaths.length
+  const requestCount = requestedPaths.length
   await clock.advance(300_000)
-  expect(requestedPaths).toHaveLength(before)
+  expect(requestedPaths).toHaveLength(requestCount)
   expect(clock.timers.size).toBe(0)
 })
 
@@ -174,17 +174,17 @@ test('tries a forbidden fallback namespace only once per poll', async () => {
   respond = () => {
     throw new AppError({ kind: 'denied', message: 'access revoked' })
   }
-  const before = requestedPaths.length
+  const requestCount = requestedPaths.length
   await clock.advance(15_000)
-  expect(requestedPaths).toHaveLength(before + 2)
+  expect(requestedPaths).toHaveLength(requestCount + 2)
   subscription.close()
   await clock.advance(60_000)
-  expect(requestedPaths).toHaveLength(before + 2)
+  expect(requestedPaths).toHaveLength(requestCount + 2)
 })
 
 test('reports and rethrows internal errors, then polls again', async () => {
-  const thrown: unknown[] = []
-  const onRejection = (error: unknown): void => void thrown.push(error)
+  const rejections: unknown[] = []
+  const onRejection = (error: unknown): void => void rejections.push(error)
   const originalListeners = process.listeners('unhandledRejection')
   process.removeAllListeners('unhandledRejection')
   process.on('unhandledRejection', onRejection)
@@ -195,7 +195,7 @@ test('reports and rethrows internal errors, then polls again', async () => {
     const subscription = subscribe()
     await clock.advance(100)
     expect(subscription.state()).toMatchObject({ state: 'failing', error: { kind: 'internal' } })
-    expect(thrown).toEqual([new TypeError('unexpected error')])
+    expect(rejections).toEqual([new TypeError('unexpected error')])
     respond = () => ({ items: [podMetrics('shop', 'web', '10m')] })
     await clock.advance(16_000)
     expect(subscription.state()).toMatchObject({ state: 'live', error: null })

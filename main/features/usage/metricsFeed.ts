@@ -37,7 +37,7 @@ interface NamespaceFallback {
 
 interface ScopeEntry {
   readonly scope: Scope
-  subscribers: number
+  refCount: number
   state: Exclude<MetricsState['state'], 'absent'>
   error: AppErrorBody | null
   updatedAt: number
@@ -84,10 +84,10 @@ export class MetricsFeed {
     this.#listeners.add(listener)
     this.#schedulePoll()
     return {
-      state: () => this.#state(entries),
+      state: () => this.#getState(entries),
       close: () => {
         if (!this.#listeners.delete(listener)) return
-        for (const entry of entries) entry.subscribers--
+        for (const entry of entries) entry.refCount--
         this.#schedulePoll()
       },
     }
@@ -103,7 +103,7 @@ export class MetricsFeed {
 
   get #activeEntries(): readonly ScopeEntry[] {
     return [...this.#entries.values()].filter(
-      entry => entry.subscribers > 0 && this.#getCoveringEntry(entry) === entry,
+      entry => entry.refCount > 0 && this.#getCoveringEntry(entry) === entry,
     )
   }
 
@@ -113,7 +113,7 @@ export class MetricsFeed {
     const isCovered =
       entry.scope.kind === 'pods' &&
       allPods !== undefined &&
-      allPods.subscribers > 0 &&
+      allPods.refCount > 0 &&
       allPods.state !== 'denied' &&
       allPods.fallback === null
     return isCovered ? allPods : entry
@@ -123,18 +123,18 @@ export class MetricsFeed {
     const key = `${scope.kind}/${scope.namespace}`
     const entry = this.#entries.get(key) ?? {
       scope,
-      subscribers: 0,
+      refCount: 0,
       state: 'loading',
       error: null,
       updatedAt: 0,
       fallback: null,
     }
     this.#entries.set(key, entry)
-    entry.subscribers++
+    entry.refCount++
     return entry
   }
 
-  #state(entries: readonly ScopeEntry[]): MetricsState {
+  #getState(entries: readonly ScopeEntry[]): MetricsState {
     const defaults = { error: null, sampledAt: 0, namespaces: [] }
     const unavailable = this.#getUnavailableState(entries[0]?.scope.kind ?? 'pods')
     if (unavailable !== null)
@@ -143,9 +143,9 @@ export class MetricsFeed {
         ...unavailable,
         sampledAt: Math.max(0, ...entries.map(({ updatedAt }) => updatedAt)),
       }
-    const covering = entries.map(entry => this.#getCoveringEntry(entry))
-    const findByState = (state: ScopeEntry['state']) => covering.find(entry => entry.state === state)
-    const entry = findByState('failing') ?? findByState('denied') ?? findByState('loading') ?? covering[0]
+    const sources = entries.map(entry => this.#getCoveringEntry(entry))
+    const findByState = (state: ScopeEntry['state']) => sources.find(entry => entry.state === state)
+    const entry = findByState('failing') ?? findByState('denied') ?? findByState('loading') ?? sources[0]
     if (entry === undefined) return { ...defaults, state: 'loading' }
     const namespaces = entry.state === 'live' ? (entry.fallback?.namespaces ?? []) : []
     return { state: entry.state, error: entry.error, sampledAt: entry.updatedAt, namespaces }
@@ -175,15 +175,15 @@ export class MetricsFeed {
     if (entries.every(({ scope }) => this.#findResource(scope.kind) === null)) return
     const intervalMs = this.pods.items.size > largePodCount ? largePollIntervalMs : pollIntervalMs
     const isNew = entries.some(({ updatedAt, state }) => updatedAt === 0 && state === 'loading')
-    const due = this.#polledAt + (isNew ? minPollIntervalMs : intervalMs)
-    const delayMs = due - this.#clock.elapsed()
+    const dueAt = this.#polledAt + (isNew ? minPollIntervalMs : intervalMs)
+    const delayMs = dueAt - this.#clock.elapsed()
     const poll = (): void => void this.#poll(entries)
-    const requests = entries.reduce((sum, { fallback }) => sum + (fallback?.namespaces.length ?? 1), 0)
+    const requestCount = entries.reduce((sum, { fallback }) => sum + (fallback?.namespaces.length ?? 1), 0)
     // Skip the shared rate limit for the first poll, so that a newly opened view loads quickly.
     this.#timer =
       isNew || (delayMs <= 0 && !wasScheduled)
         ? this.#clock.after(Math.max(0, delayMs), poll)
-        : getRequestBudget(this.#api.session, this.#clock).after(delayMs, requests, poll)
+        : getRequestBudget(this.#api.session, this.#clock).after(delayMs, requestCount, poll)
   }
 
   async #poll(entries: readonly ScopeEntry[]): Promise<void> {

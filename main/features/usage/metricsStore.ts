@@ -88,9 +88,9 @@ export class MetricsStore {
 
   /** Removes expired items in a namespace. An empty string means all namespaces. */
   prune(namespace: string): void {
-    const oldest = this.#timeline.at(this.#timeline.last) - retentionMs
+    const cutoff = this.#timeline.at(this.#timeline.last) - retentionMs
     for (const [key, { tick }] of this.items) {
-      if (this.#timeline.at(tick) < oldest && (namespace === '' || key.startsWith(`${namespace}/`)))
+      if (this.#timeline.at(tick) < cutoff && (namespace === '' || key.startsWith(`${namespace}/`)))
         this.items.delete(key)
     }
   }

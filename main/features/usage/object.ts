@@ -4,8 +4,8 @@ import type {
   Contract,
   MetricsState,
   ObjectUsage,
-  OpenState,
   ParamsOf,
+  StreamSource,
   UsageSeries,
 } from '#shared/ipc/index.ts'
 import { getWorstMetricsState } from './cluster.ts'
@@ -34,7 +34,7 @@ type TargetKind = 'pod' | 'workload' | 'node' | 'namespace'
 export function watchObjectUsage(
   params: Params,
   options: UsageStreamOptions,
-): OpenState<unknown, ObjectUsage> {
+): StreamSource<unknown, ObjectUsage> {
   const view = new LiveView({ ...options, debounceMs, isLazy: true })
   const targetKind = getTargetKind(params)
   const watches = startWatches(params, targetKind, view)
@@ -76,7 +76,7 @@ function startWatches({ ref, labelSelector }: Params, targetKind: TargetKind, vi
   const namespace = targetKind === 'namespace' ? ref.name : ref.namespace
   const pods = view.watchKind({
     ...toCoreKind('Pod'),
-    stores: podDetailStores,
+    storeFactory: podDetailStores,
     ...(targetKind === 'node' ? { fieldSelector: `spec.nodeName=${ref.name}` } : { namespace }),
     ...(targetKind === 'pod' ? { fieldSelector: `metadata.name=${ref.name}` } : {}),
     ...(targetKind === 'workload' ? { labelSelector } : {}),
@@ -85,7 +85,7 @@ function startWatches({ ref, labelSelector }: Params, targetKind: TargetKind, vi
     targetKind === 'node'
       ? view.watchKind({
           ...toCoreKind('Node'),
-          stores: nodeResourceStores,
+          storeFactory: nodeResourceStores,
           fieldSelector: `metadata.name=${ref.name}`,
         })
       : null
@@ -102,11 +102,11 @@ function computeUsage(
   const source = pods.source()
   const getHistory = (pod: PodDetail): MetricsHistory | undefined =>
     feed.pods.items.get(`${pod.namespace}/${pod.name}`)
-  const { facts: podDetails } = pods
+  const { summaries: podDetails } = pods
   const podTotals = createEmptyTotals()
   for (const pod of podDetails) addPodToTotals(podTotals, pod, getHistory(pod))
   const nodeHistory = targetKind === 'node' ? feed.nodes.items.get(`/${ref.name}`) : undefined
-  const [nodeResources] = node?.facts ?? []
+  const [nodeResources] = node?.summaries ?? []
   const total = toUsageValues(
     targetKind === 'node' ? (nodeHistory?.latest ?? unsetCpuMemory) : podTotals.used,
     isListComplete(source) ? podTotals.requests : unsetCpuMemory,
@@ -117,7 +117,7 @@ function computeUsage(
   const allHistories = targetKind === 'node' ? [nodeHistory] : podHistories.map(({ history }) => history)
   const isPerContainer = targetKind === 'pod' || targetKind === 'workload'
   const containers = isPerContainer ? sumByContainer(podHistories) : []
-  const lines = !allHistories.some(Boolean)
+  const series = !allHistories.some(Boolean)
     ? []
     : isPerContainer
       ? containers
@@ -127,14 +127,14 @@ function computeUsage(
       : [buildChartLine(ref.name, allHistories, null, from, times.length)]
   return {
     metrics,
-    pods: source,
+    podSource: source,
     total,
     node: nodeResources === undefined ? null : toNodeUsage(nodeResources, podTotals, nodeHistory, source),
     containers,
     podList: podHistories.slice(0, maxPods).map(({ pod, history }) => toPodUsage(pod, history)),
     totalPods: podDetails.length,
     times,
-    lines,
+    series,
   }
 }
 

@@ -1,4 +1,4 @@
-import { createFactStoreFactory } from '#main/cluster/live/index.ts'
+import { defineSummaryStore } from '#main/cluster/live/index.ts'
 import type { ReceivedItem } from '#main/cluster/watch/index.ts'
 import type { Allocatable, ContainerResourceUsage, QuotaEntry } from '#shared/ipc/index.ts'
 import { nodeStatus } from '#shared/kinds/index.ts'
@@ -139,22 +139,22 @@ function readQuota({ namespace, name, object }: ReceivedItem): QuotaResources | 
   const hard = at(object, 'status', 'hard') ?? at(object, 'spec', 'hard')
   if (typeof hard !== 'object' || hard === null) return null
   const entries = Object.entries(hard).flatMap(([resource, limit]): readonly QuotaEntry[] => {
-    const read = cpuResources.has(resource)
+    const parse = cpuResources.has(resource)
       ? parseMillicores
       : memoryResources.has(resource)
         ? parseWholeUnits
         : null
-    const hardLimit = read?.(limit) ?? null
-    if (read === null || hardLimit === null) return []
+    const hardLimit = parse?.(limit) ?? null
+    if (parse === null || hardLimit === null) return []
     return [
-      { quota: name, resource, hard: hardLimit, used: read(at(object, 'status', 'used', resource)) ?? 0 },
+      { quota: name, resource, hard: hardLimit, used: parse(at(object, 'status', 'used', resource)) ?? 0 },
     ]
   })
   return entries.length === 0 ? null : { namespace, entries }
 }
 
 // Store factories are defined once here, because consumers share a watch only if they use the same factory.
-export const podResourceStores = createFactStoreFactory('objects', readPod)
-export const podDetailStores = createFactStoreFactory('objects', readPodDetail)
-export const nodeResourceStores = createFactStoreFactory('objects', readNode)
-export const quotaResourceStores = createFactStoreFactory('objects', readQuota)
+export const podResourceStores = defineSummaryStore('objects', readPod)
+export const podDetailStores = defineSummaryStore('objects', readPodDetail)
+export const nodeResourceStores = defineSummaryStore('objects', readNode)
+export const quotaResourceStores = defineSummaryStore('objects', readQuota)

@@ -1,6 +1,6 @@
 import { KindWatch, type LiveViewOptions } from '#main/cluster/live/index.ts'
 import type { Timer } from '#shared/async/index.ts'
-import type { Contract, OpenState, ParamsOf, RowsUsage, RowUsage, UpdateOf } from '#shared/ipc/index.ts'
+import type { Contract, ParamsOf, RowsUsage, RowUsage, StreamSource, UpdateOf } from '#shared/ipc/index.ts'
 import type { MetricsFeed, MetricsSubscription } from './metricsFeed.ts'
 import type { MetricsHistory } from './metricsStore.ts'
 import { type CpuMemory, unsetCpuMemory } from './quantities.ts'
@@ -16,13 +16,13 @@ export interface UsageStreamOptions extends LiveViewOptions {
 }
 
 /** Streams usage for a table's visible rows. Requests and limits are watched once metrics are live. */
-export class RowUsageStream implements OpenState<UpdateOf<Contract['usage.rows']>, RowsUsage> {
+export class RowUsageStream implements StreamSource<UpdateOf<Contract['usage.rows']>, RowsUsage> {
   readonly #options: UsageStreamOptions
   readonly #kind: 'pods' | 'nodes'
   readonly #namespaces: readonly string[]
   readonly #subscription: MetricsSubscription
-  #pods: readonly KindWatch<PodResources>[] = []
-  #nodes: KindWatch<NodeResources> | null = null
+  #podWatches: readonly KindWatch<PodResources>[] = []
+  #nodeWatch: KindWatch<NodeResources> | null = null
   #visibleKeys: readonly string[]
   #sentKeys = new Set<string>()
   #needsFullUpdate = true
@@ -65,7 +65,7 @@ export class RowUsageStream implements OpenState<UpdateOf<Contract['usage.rows']
     this.#isClosed = true
     this.#timer?.cancel()
     this.#subscription.close()
-    for (const watch of [...this.#pods, this.#nodes]) watch?.close()
+    for (const watch of [...this.#podWatches, this.#nodeWatch]) watch?.close()
   }
 
   #handleMetricsChange(): void {
@@ -83,19 +83,23 @@ export class RowUsageStream implements OpenState<UpdateOf<Contract['usage.rows']
   }
 
   #startWatches(): void {
-    if (this.#pods.length > 0 || this.#nodes !== null) return
+    if (this.#podWatches.length > 0 || this.#nodeWatch !== null) return
     const { api, watches } = this.#options
     const onChange = (): void => this.#handleResourcesChange()
     const watchOptions = { api, watches, onChange }
     if (this.#kind === 'nodes') {
-      this.#nodes = new KindWatch(watchOptions, { group: '', kind: 'Node', stores: nodeResourceStores })
+      this.#nodeWatch = new KindWatch(watchOptions, {
+        group: '',
+        kind: 'Node',
+        storeFactory: nodeResourceStores,
+      })
       return
     }
-    const pods = { group: '', kind: 'Pod', stores: podResourceStores }
-    this.#pods =
+    const query = { group: '', kind: 'Pod', storeFactory: podResourceStores }
+    this.#podWatches =
       this.#namespaces.length === 0
-        ? [new KindWatch(watchOptions, pods)]
-        : this.#namespaces.map(namespace => new KindWatch(watchOptions, { ...pods, namespace }))
+        ? [new KindWatch(watchOptions, query)]
+        : this.#namespaces.map(namespace => new KindWatch(watchOptions, { ...query, namespace }))
   }
 
   /** Resends rows, because their requests and limits can arrive after their metrics. */
@@ -123,13 +127,13 @@ export class RowUsageStream implements OpenState<UpdateOf<Contract['usage.rows']
   }
 
   #getResources(key: string): { readonly requests: CpuMemory; readonly limits: CpuMemory } {
-    for (const store of this.#pods.flatMap(({ stores }) => stores)) {
-      const resources = store.facts.get(key)
+    for (const store of this.#podWatches.flatMap(({ stores }) => stores)) {
+      const resources = store.summaries.get(key)
       if (resources !== undefined)
         return { requests: resources.requests, limits: getEffectiveLimits(resources) }
     }
-    for (const store of this.#nodes?.stores ?? []) {
-      const resources = store.facts.get(key)
+    for (const store of this.#nodeWatch?.stores ?? []) {
+      const resources = store.summaries.get(key)
       if (resources !== undefined) return { requests: unsetCpuMemory, limits: resources.allocatable }
     }
     return { requests: unsetCpuMemory, limits: unsetCpuMemory }

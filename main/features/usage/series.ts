@@ -6,7 +6,7 @@ const retentionMs = 3_600_000
 /** Records the time of each poll. Polls are identified by ticks, numbered from 0. */
 export class Timeline {
   #times: number[] = []
-  #first = 0
+  #firstTick = 0
 
   /**
    * Records a poll and returns its tick.
@@ -15,43 +15,43 @@ export class Timeline {
   add(time: number): number {
     if (this.#times.length >= maxTicks) {
       this.#times = this.#times.slice(dropBatchSize)
-      this.#first += dropBatchSize
+      this.#firstTick += dropBatchSize
     }
     this.#times.push(time)
-    return this.#first + this.#times.length - 1
+    return this.#firstTick + this.#times.length - 1
   }
 
   /** The latest tick, or -1 if there is none. */
   get last(): number {
-    return this.#first + this.#times.length - 1
+    return this.#firstTick + this.#times.length - 1
   }
 
   /** Returns milliseconds since the epoch, or 0 if the tick was dropped. */
   at(tick: number): number {
-    return this.#times[tick - this.#first] ?? 0
+    return this.#times[tick - this.#firstTick] ?? 0
   }
 
   /** Returns the ticks within an hour of the latest one. */
   recent(): { readonly from: number; readonly times: readonly number[] } {
-    const end = this.#times.at(-1) ?? 0
-    const start = this.#times.findIndex(time => time >= end - retentionMs)
+    const latestTime = this.#times.at(-1) ?? 0
+    const start = this.#times.findIndex(time => time >= latestTime - retentionMs)
     return start < 0
-      ? { from: this.#first, times: [] }
-      : { from: this.#first + start, times: this.#times.slice(start) }
+      ? { from: this.#firstTick, times: [] }
+      : { from: this.#firstTick + start, times: this.#times.slice(start) }
   }
 }
 
 /** CPU and memory by tick. Grows on demand, because most series are short-lived. */
 export class Series {
-  #first = 0
+  #firstTick = 0
   #length = 0
   #cpu = new Float32Array(8)
   #memory = new Float32Array(8)
 
   write(tick: number, cpu: number, memory: number): void {
-    if (this.#length === 0) this.#first = tick
-    if (tick - this.#first >= maxTicks) this.#drop(tick)
-    const index = tick - this.#first
+    if (this.#length === 0) this.#firstTick = tick
+    if (tick - this.#firstTick >= maxTicks) this.#drop(tick)
+    const index = tick - this.#firstTick
     this.#grow(index + 1)
     this.#cpu.fill(Number.NaN, this.#length, index)
     this.#memory.fill(Number.NaN, this.#length, index)
@@ -69,17 +69,17 @@ export class Series {
   }
 
   #valueAt(values: Float32Array, tick: number): number | null {
-    const index = tick - this.#first
+    const index = tick - this.#firstTick
     const value = index >= 0 && index < this.#length ? values[index] : undefined
     return value === undefined || Number.isNaN(value) ? null : value
   }
 
   #drop(tick: number): void {
-    const dropCount = Math.min(this.#length, tick - this.#first - maxTicks + 1 + dropBatchSize)
+    const dropCount = Math.min(this.#length, tick - this.#firstTick - maxTicks + 1 + dropBatchSize)
     this.#cpu.copyWithin(0, dropCount, this.#length)
     this.#memory.copyWithin(0, dropCount, this.#length)
     this.#length -= dropCount
-    this.#first = this.#length === 0 ? tick : this.#first + dropCount
+    this.#firstTick = this.#length === 0 ? tick : this.#firstTick + dropCount
   }
 
   #grow(length: number): void {

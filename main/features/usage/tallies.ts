@@ -52,21 +52,21 @@ export function toNodeUsage(
   node: NodeResources,
   podTotals: UsageTotals | undefined,
   history: MetricsHistory | undefined,
-  pods: OverviewSource,
+  podSource: OverviewSource,
 ): NodeUsage {
   const { name, status, allocatable, capacity } = node
   const totals = podTotals ?? createEmptyTotals()
-  const zero = isListComplete(pods) ? { cpu: 0, memory: 0 } : unsetCpuMemory
+  const baseline = isListComplete(podSource) ? { cpu: 0, memory: 0 } : unsetCpuMemory
   return {
     name,
     status,
     allocatable,
     capacity,
-    pods: totals.pods,
+    podCount: totals.pods,
     ...toUsageValues(
       history?.latest ?? unsetCpuMemory,
-      addCpuMemory(zero, totals.requests),
-      addCpuMemory(zero, totals.limits),
+      addCpuMemory(baseline, totals.requests),
+      addCpuMemory(baseline, totals.limits),
     ),
   }
 }

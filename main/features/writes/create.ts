@@ -23,10 +23,14 @@ import { ManifestWorker } from './work/manifestWorker.ts'
 export function createWrites(deps: WritesDependencies): Writes {
   const worker = new ManifestWorker()
   const plans = new Plans(deps, worker)
-  const history = new WriteHistory(deps.folder, deps.onBug)
+  const history = new WriteHistory(deps.folder, deps.onInternalError)
   const draftsFolder = join(deps.folder, 'drafts')
   const drafts = new Drafts(deps, draftsFolder)
-  const runs = new Runs({ ...deps, history, onEnd: run => void settleDraft(drafts, run, deps.onBug) })
+  const runs = new Runs({
+    ...deps,
+    history,
+    onEnd: run => void settleDraft(drafts, run, deps.onInternalError),
+  })
   const services: Services = { deps, plans, history, drafts, runs, worker }
   return {
     plan: (context, request, signal) => plans.create(context, request, signal),

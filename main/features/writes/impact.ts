@@ -1,10 +1,10 @@
 import { combineStates } from '#main/cluster/live/index.ts'
-import type { HandlersOf, Impact, ImpactEffect, OpenState } from '#shared/ipc/index.ts'
+import type { HandlersOf, Impact, ImpactEffect, StreamSource } from '#shared/ipc/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { Writes } from './types.ts'
 
 /** Predicts one kind of impact. Returns null for changes that do not concern it. */
-type ImpactPredictor = (changes: PlannedChanges, notify: () => void) => OpenState<unknown, Impact> | null
+type ImpactPredictor = (changes: PlannedChanges, notify: () => void) => StreamSource<unknown, Impact> | null
 
 const severityOrder: readonly ImpactEffect['severity'][] = ['danger', 'warning', 'unknown', 'info']
 
@@ -24,8 +24,8 @@ function openAll(
   predictors: readonly ImpactPredictor[],
   changes: PlannedChanges,
   notify: () => void,
-): readonly OpenState<unknown, Impact>[] {
-  const streams: OpenState<unknown, Impact>[] = []
+): readonly StreamSource<unknown, Impact>[] {
+  const streams: StreamSource<unknown, Impact>[] = []
   try {
     for (const predict of predictors) {
       const stream = predict(changes, notify)

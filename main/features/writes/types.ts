@@ -224,5 +224,5 @@ export interface WritesDependencies {
     signal: AbortSignal,
   ) => Promise<Pick<Plan, 'consequences' | 'confirmation'>>
   /** Called for unexpected errors. */
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
 }

@@ -1,4 +1,4 @@
-import { activeWork, type EngineHandlers, type OpenState, type Work } from '#shared/ipc/index.ts'
+import { activeWork, type EngineHandlers, type StreamSource, type Work } from '#shared/ipc/index.ts'
 import { type ContextId, visibleText } from '#shared/kube/index.ts'
 import { excerpt } from '#shared/text/index.ts'
 
@@ -16,7 +16,7 @@ export function getCurrentWork(handlers: EngineHandlers): Work {
   }
 }
 
-function firstValue<Value>(stream: OpenState<never, Value>): Value {
+function firstValue<Value>(stream: StreamSource<never, Value>): Value {
   const value = stream.take()
   stream.close()
   if (value === undefined) throw new Error('The stream has no initial value.')

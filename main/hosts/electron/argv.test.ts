@@ -2,7 +2,13 @@ import { expect, it } from 'vitest'
 import { parseLaunchArgs, parseLaunchTargets } from './argv.ts'
 
 it('separates links from paths and resolves relative paths', () => {
-  const args = ['pods.yaml', '/tmp/config', 'gatehouse://c/prod', '../manifests', 'file:///tmp/with%20space.yaml']
+  const args = [
+    'pods.yaml',
+    '/tmp/config',
+    'gatehouse://c/prod',
+    '../manifests',
+    'file:///tmp/with%20space.yaml',
+  ]
   expect(parseLaunchArgs(args, '/home/ada/project')).toEqual({
     links: ['gatehouse://c/prod'],
     paths: ['/home/ada/project/pods.yaml', '/tmp/config', '/home/ada/manifests', '/tmp/with space.yaml'],

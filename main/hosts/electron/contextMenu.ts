@@ -5,13 +5,13 @@ export function addContextMenu(window: BrowserWindow): void {
   window.webContents.on('context-menu', (_event, { isEditable, selectionText, editFlags }) => {
     if (!isEditable && selectionText === '') return
     const copy: MenuItemConstructorOptions = { role: 'copy', enabled: editFlags.canCopy }
-    const editing: MenuItemConstructorOptions[] = [
+    const editItems: MenuItemConstructorOptions[] = [
       { role: 'cut', enabled: editFlags.canCut },
       copy,
       { role: 'paste', enabled: editFlags.canPaste },
       { type: 'separator' },
       { role: 'selectAll', enabled: editFlags.canSelectAll },
     ]
-    Menu.buildFromTemplate(isEditable ? editing : [copy]).popup({ window })
+    Menu.buildFromTemplate(isEditable ? editItems : [copy]).popup({ window })
   })
 }

@@ -118,7 +118,7 @@ function start({ dist, folder }: DesktopOptions, engine: DesktopEngine): Windows
   )
   const windows: Windows = new Windows({
     preload: join(dist, 'preload', 'index.cjs'),
-    files: new WindowStateStore(folder, log),
+    stateStore: new WindowStateStore(folder, log),
     handlers,
     signIns: engine.signIns.running,
     log,

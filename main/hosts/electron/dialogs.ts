@@ -2,11 +2,11 @@ import { type BrowserWindow, dialog, type MessageBoxOptions } from 'electron'
 
 type MessageOptions = MessageBoxOptions & { readonly parent?: BrowserWindow }
 
-let defaultParent = async (): Promise<BrowserWindow | null> => null
+let getDefaultParent = async (): Promise<BrowserWindow | null> => null
 
 /** Sets the function that finds the parent window for app-wide dialogs. */
-export function setDefaultDialogParent(find: () => Promise<BrowserWindow | null>): void {
-  defaultParent = find
+export function setDefaultDialogParent(getParent: () => Promise<BrowserWindow | null>): void {
+  getDefaultParent = getParent
 }
 
 /**
@@ -14,8 +14,10 @@ export function setDefaultDialogParent(find: () => Promise<BrowserWindow | null>
  * without a parent window blocks the main process, and with it all watches and port forwards.
  */
 export async function showMessage({ parent, ...options }: MessageOptions): Promise<number> {
-  const window = parent ?? (await defaultParent())
-  const box = { title: 'Gatehouse', buttons: ['Close'], defaultId: 0, noLink: true, ...options }
-  const { response } = await (window ? dialog.showMessageBox(window, box) : dialog.showMessageBox(box))
+  const window = parent ?? (await getDefaultParent())
+  const boxOptions = { title: 'Gatehouse', buttons: ['Close'], defaultId: 0, noLink: true, ...options }
+  const { response } = await (window
+    ? dialog.showMessageBox(window, boxOptions)
+    : dialog.showMessageBox(boxOptions))
   return response
 }

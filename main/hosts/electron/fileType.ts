@@ -49,18 +49,18 @@ function scanJsonKeys(text: string): ReadonlyMap<string, string> {
   const keys = new Map<string, string>()
   let depth = 0
   let key: string | null = null
-  let last: string | null = null
+  let lastString: string | null = null
   for (const [token] of text.matchAll(/"(?:[^"\\]|\\.)*"|[{}[\]:,]/g)) {
     if (token === '{' || token === '[') depth += 1
     else if (token === '}' || token === ']') depth -= 1
     else if (depth !== 1) continue
     else if (token === ':') {
-      key = last
+      key = lastString
       if (key !== null && !keys.has(key)) keys.set(key, '')
     } else if (token === ',') key = null
     else {
-      last = token.slice(1, -1)
-      if (key !== null) keys.set(key, last)
+      lastString = token.slice(1, -1)
+      if (key !== null) keys.set(key, lastString)
     }
     if (depth === 0) break
   }

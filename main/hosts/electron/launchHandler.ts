@@ -35,7 +35,7 @@ export class LaunchHandler {
     for (const link of links) this.#openLink(link)
     this.#paths.push(...paths)
     if (this.#paths.length === 0 && this.#pendingErrors.length === 0) return
-    this.#timer ??= this.#options.clock.after(batchDelayMs, () => void this.#flushPaths())
+    this.#timer ??= this.#options.clock.after(batchDelayMs, () => void this.#flush())
   }
 
   #openLink(link: string): void {
@@ -44,19 +44,19 @@ export class LaunchHandler {
     else this.#pendingErrors.push(`“${excerpt(link, 200)}” is not a valid Gatehouse link.`)
   }
 
-  async #flushPaths(): Promise<void> {
+  async #flush(): Promise<void> {
     const paths = [...new Set(this.#paths)]
     this.#paths = []
     this.#timer = null
-    const kinds = await Promise.all(paths.map(classifyPath))
+    const fileTypes = await Promise.all(paths.map(classifyPath))
     for (const contentType of ['kubeconfig', 'objects'] as const) {
-      const matchingPaths = paths.filter((_path, index) => kinds[index] === contentType)
+      const matchingPaths = paths.filter((_path, index) => fileTypes[index] === contentType)
       if (matchingPaths.length > 0)
         this.#options.onRequest({ type: 'files', paths: matchingPaths, contentType })
     }
-    for (const [index, kind] of kinds.entries()) {
-      if (kind instanceof Error)
-        this.#pendingErrors.push(`Cannot open “${excerpt(paths[index] ?? '', 200)}”: ${kind.message}`)
+    for (const [index, fileType] of fileTypes.entries()) {
+      if (fileType instanceof Error)
+        this.#pendingErrors.push(`Cannot open “${excerpt(paths[index] ?? '', 200)}”: ${fileType.message}`)
     }
     this.#reportErrors()
   }

@@ -17,14 +17,14 @@ export function addressOfLink(link: string): string | null {
   if (match === null) return null
   // The OS may append a slash to a URL that has only a host.
   const path = (match[1] ?? '').replace(/\/$/, '')
-  const parameters = match[2] ?? ''
-  if (path === '') return parameters === '' ? '#/' : null
-  if (/^(?:settings|diagnostics)(?:\/[\w-]+)?$/.test(path)) return parameters === '' ? `#/${path}` : null
+  const query = match[2] ?? ''
+  if (path === '') return query === '' ? '#/' : null
+  if (/^(?:settings|diagnostics)(?:\/[\w-]+)?$/.test(path)) return query === '' ? `#/${path}` : null
   const [prefix, context, ...rest] = path.split('/')
   if (prefix !== 'c' || context === undefined) return null
   if (![context, ...rest].every(isValidSegment)) return null
-  if (!queryPattern.test(parameters) || !isSafelyEncoded(parameters)) return null
-  return `#/${path}${parameters === '' ? '' : `?${parameters}`}`
+  if (!queryPattern.test(query) || !isSafelyEncoded(query)) return null
+  return `#/${path}${query === '' ? '' : `?${query}`}`
 }
 
 function isValidSegment(text: string): boolean {

@@ -23,11 +23,11 @@ it('routes commands and files to the front window, if there is one', () => {
 it('shows a sign-in prompt in the window that started it and in windows that show its context', () => {
   const router = new SignInRouter<RoutedWindow>()
   const signIn = { id: 1, context: prod.context.id, command: 'login', isInteractive: true, output: [] }
-  const prompted = (windows: readonly RoutedWindow[]) =>
+  const getPromptedWindows = (windows: readonly RoutedWindow[]) =>
     [...router.route([signIn], windows)].flatMap(([window, prompts]) => (prompts.length > 0 ? [window] : []))
-  expect(prompted([])).toEqual([])
-  expect(prompted([home, dev, prod])).toEqual([home, prod])
-  expect(prompted([dev, home, prod])).toEqual([home, prod])
+  expect(getPromptedWindows([])).toEqual([])
+  expect(getPromptedWindows([home, dev, prod])).toEqual([home, prod])
+  expect(getPromptedWindows([dev, home, prod])).toEqual([home, prod])
   // The window in which the sign-in started was closed.
-  expect(prompted([dev])).toEqual([dev])
+  expect(getPromptedWindows([dev])).toEqual([dev])
 })

@@ -5,15 +5,15 @@ import { afterAll, expect, it } from 'vitest'
 import { WindowStateStore } from './stateFile.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'window-files-'))
-const files = new WindowStateStore(folder, { error: message => expect.unreachable(message) })
+const store = new WindowStateStore(folder, { error: message => expect.unreachable(message) })
 afterAll(() => rmSync(folder, { recursive: true }))
 
 it('reads the legacy window.json as window 0', () => {
   const legacyState = { bounds: { x: 1, y: 2, width: 1200, height: 800 }, isMaximised: true }
   const other = { ...legacyState, isMaximised: false }
   writeFileSync(join(folder, 'window.json'), JSON.stringify(legacyState))
-  files.writeState(1, other)
-  expect([0, 1, 2].map(index => files.readState(index))).toEqual([legacyState, other, null])
+  store.writeState(1, other)
+  expect([0, 1, 2].map(index => store.readState(index))).toEqual([legacyState, other, null])
 })
 
 it.each([
@@ -24,5 +24,5 @@ it.each([
   ['[1', [0]],
 ])('restores the windows %s as %j', (text, indexes) => {
   writeFileSync(join(folder, 'open-windows.json'), text)
-  expect(files.readOpenWindows()).toEqual(indexes)
+  expect(store.readOpenWindows()).toEqual(indexes)
 })

@@ -24,7 +24,7 @@ interface AppWindow extends OpenedWindow {
 
 export interface WindowsOptions {
   readonly preload: string
-  readonly files: WindowStateStore
+  readonly stateStore: WindowStateStore
   readonly handlers: EngineHandlers
   readonly signIns: ReadonlyObservable<readonly RunningSignIn[]>
   readonly log: RouterLog
@@ -54,16 +54,16 @@ export class Windows {
 
   /** Reopens the windows from the last session. */
   restore(): Promise<unknown> {
-    const indexes = this.#options.isQuitting() ? [] : this.#options.files.readOpenWindows()
+    const indexes = this.#options.isQuitting() ? [] : this.#options.stateStore.readOpenWindows()
     return Promise.all(indexes.map(index => this.#open(index).shown))
   }
 
   openNew(): void {
     if (this.#windows.length === 0) void this.restore()
     else if (!this.#options.isQuitting()) {
-      const used = new Set(this.#windows.map(({ index }) => index))
+      const usedIndexes = new Set(this.#windows.map(({ index }) => index))
       let index = 0
-      while (used.has(index)) index++
+      while (usedIndexes.has(index)) index++
       this.#open(index)
     }
   }
@@ -97,13 +97,13 @@ export class Windows {
   }
 
   #open(index: number): AppWindow {
-    const { preload, files, log, isQuitting, canCloseLast } = this.#options
+    const { preload, stateStore, log, isQuitting, canCloseLast } = this.#options
     const appWindow: AppWindow = {
       ...openWindow({
         preload,
-        savedState: files.readState(index),
+        savedState: stateStore.readState(index),
         cascadeFrom: this.#windows[0]?.window.getNormalBounds() ?? null,
-        saveState: state => files.writeState(index, state),
+        saveState: state => stateStore.writeState(index, state),
       }),
       index,
       requests: new RequestQueue(),
@@ -172,6 +172,6 @@ export class Windows {
   }
 
   #saveOpenWindows(): void {
-    this.#options.files.writeOpenWindows(this.#windows.map(({ index }) => index).reverse())
+    this.#options.stateStore.writeOpenWindows(this.#windows.map(({ index }) => index).reverse())
   }
 }

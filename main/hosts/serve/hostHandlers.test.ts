@@ -5,13 +5,13 @@ import { createBrowserHostHandlers } from './hostHandlers.ts'
 const signal = new AbortController().signal
 
 it('emits a single empty list of host requests', async () => {
-  let notified = 0
+  let notifyCount = 0
   const handlers = createBrowserHostHandlers({ trigger: () => undefined })
   const state = handlers['host.requests']({}, () => {
-    notified += 1
+    notifyCount += 1
   })
   await Promise.resolve()
-  expect(notified).toBe(1)
+  expect(notifyCount).toBe(1)
   expect(state.take()).toEqual([])
   expect(state.take()).toBeUndefined()
 })

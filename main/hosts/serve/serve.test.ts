@@ -49,14 +49,14 @@ const get = (path: string, headers: Record<string, string> = {}, method = 'GET')
 /** Connects and sends `message`. Resolves with the first reply, the close code or the error message. */
 const dial = (
   server: ServeHost,
-  first: object | null,
+  message: object | null,
   options: { origin?: string; host?: string; path?: string } = {},
 ) =>
   new Promise<string>(resolve => {
     const origin = options.origin ?? `http://127.0.0.1:${server.port}`
     const headers = options.host === undefined ? {} : { host: options.host }
     const socket = new WebSocket(`ws://127.0.0.1:${server.port}${options.path ?? '/ws'}`, { origin, headers })
-    socket.on('open', () => first !== null && socket.send(JSON.stringify(first)))
+    socket.on('open', () => message !== null && socket.send(JSON.stringify(message)))
     socket.on('message', data => {
       resolve(data.toString())
       socket.close()

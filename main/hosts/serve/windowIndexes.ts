@@ -9,8 +9,8 @@ export class WindowIndexes {
   claim(pageId: string): { readonly index: number; release(): void } {
     const slot = this.#slots.find(candidate => candidate.pageId === pageId) ?? { pageId, connections: 0 }
     if (!this.#slots.includes(slot)) {
-      const free = this.#slots.findIndex(({ connections }) => connections === 0)
-      this.#slots[free < 0 ? this.#slots.length : free] = slot
+      const freeIndex = this.#slots.findIndex(({ connections }) => connections === 0)
+      this.#slots[freeIndex < 0 ? this.#slots.length : freeIndex] = slot
     }
     slot.connections++
     return { index: this.#slots.indexOf(slot), release: () => void slot.connections-- }

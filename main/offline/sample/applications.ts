@@ -72,7 +72,7 @@ function addRelease(
   )
   for (const [index, tag] of tags.entries()) {
     const version = index + 1
-    const deployed = getRolloutTime(builder, workload, index)
+    const deployedAt = getRolloutTime(builder, workload, index)
     const status = version === tags.length ? 'deployed' : 'superseded'
     const password = storePasswords[index] ?? ''
     const replicas = replicaCounts[index] ?? 1
@@ -85,7 +85,7 @@ function addRelease(
       namespace,
       version,
       info: {
-        last_deployed: toTimestamp(deployed),
+        last_deployed: toTimestamp(deployedAt),
         status,
         description: index === 0 ? 'Install complete' : 'Upgrade complete',
         notes: `${name} is available at http://${name}.${namespace}.svc:8080.\n`,
@@ -97,7 +97,7 @@ function addRelease(
       config: { image: { tag }, replicas, ...(workload.container.secret && { store: { password } }) },
       manifest: documents.join(''),
     }
-    const secret = makeObject('Secret', namespace, `sh.helm.release.v1.${name}.v${version}`, deployed, {
+    const secret = makeObject('Secret', namespace, `sh.helm.release.v1.${name}.v${version}`, deployedAt, {
       type: 'helm.sh/release.v1',
       labels: { owner: 'helm', name, status, version: String(version) },
       data: { release: base64(gzipSync(JSON.stringify(release)).toString('base64')) },
@@ -135,8 +135,8 @@ function addArgoApplication(builder: SampleBuilder): void {
       'argocd.argoproj.io/tracking-id': `${name}:${parseApiVersion(apiVersion).group}/${kind}:${namespace}/${metadata.name}`,
     },
   }))
-  const created = builder.ago(300 * days)
-  const application = makeObject('Application', 'platform', name, created, {
+  const createdAt = builder.ago(300 * days)
+  const application = makeObject('Application', 'platform', name, createdAt, {
     generation: 1,
     spec: {
       project: 'default',
@@ -177,8 +177,8 @@ function addFluxKustomization(builder: SampleBuilder): void {
     message: `Applied revision: ${revision}`,
     lastTransitionTime: toTimestamp(builder.ago(2 * hours)),
   }
-  const created = builder.ago(120 * days)
-  const kustomization = makeObject('Kustomization', 'platform', name, created, {
+  const createdAt = builder.ago(120 * days)
+  const kustomization = makeObject('Kustomization', 'platform', name, createdAt, {
     generation: 1,
     spec: {
       interval: '10m',

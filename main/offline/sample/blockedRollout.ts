@@ -35,8 +35,8 @@ export function addBlockedRollout(
     labels: { ...workload.labels, ...labels },
   }
   const deployment = makeDeployment(builder, workload)
-  const index = workload.tags.length
-  const newReplicaSet = makeReplicaSet(builder, deployment, updatedWorkload, index, true)
+  const newTagIndex = workload.tags.length
+  const newReplicaSet = makeReplicaSet(builder, deployment, updatedWorkload, newTagIndex, true)
   const message = getError(podName(newReplicaSet, 0))
   builder.add(
     withStalledRollout(deployment, updatedWorkload, {
@@ -45,12 +45,12 @@ export function addBlockedRollout(
       replicaSetName: newReplicaSet.metadata.name,
     }),
   )
-  for (const [position] of workload.tags.entries()) {
-    const isCurrent = position === index - 1
-    const replicaSet = makeReplicaSet(builder, deployment, workload, position, isCurrent)
+  for (const [tagIndex] of workload.tags.entries()) {
+    const isCurrent = tagIndex === newTagIndex - 1
+    const replicaSet = makeReplicaSet(builder, deployment, workload, tagIndex, isCurrent)
     builder.add(replicaSet)
-    for (let pod = 0; isCurrent && pod < workload.replicas; pod++)
-      builder.add(makeReplica(builder, replicaSet, workload, pod))
+    for (let podIndex = 0; isCurrent && podIndex < workload.replicas; podIndex++)
+      builder.add(makeReplica(builder, replicaSet, workload, podIndex))
   }
   const blockedReplicaSet = {
     ...newReplicaSet,

@@ -6,7 +6,7 @@ import { createHash, createPrivateKey, createPublicKey, type KeyObject, sign } f
  * is deterministic.
  */
 
-const tagged = (tag: number, ...parts: readonly Uint8Array[]): Buffer => {
+const derElement = (tag: number, ...parts: readonly Uint8Array[]): Buffer => {
   const content = Buffer.concat(parts)
   return Buffer.concat([Buffer.from([tag]), encodeLength(content.length), content])
 }
@@ -17,15 +17,16 @@ function encodeLength(length: number): Buffer {
   return Buffer.concat([Buffer.from([0x80 | bytes.length]), bytes])
 }
 
-const sequence = (...parts: readonly Uint8Array[]): Buffer => tagged(0x30, ...parts)
-const set = (...parts: readonly Uint8Array[]): Buffer => tagged(0x31, ...parts)
-const octets = (content: Uint8Array): Buffer => tagged(0x04, content)
-const utf8 = (text: string): Buffer => tagged(0x0c, Buffer.from(text))
+const sequence = (...parts: readonly Uint8Array[]): Buffer => derElement(0x30, ...parts)
+const set = (...parts: readonly Uint8Array[]): Buffer => derElement(0x31, ...parts)
+const octets = (content: Uint8Array): Buffer => derElement(0x04, content)
+const utf8 = (text: string): Buffer => derElement(0x0c, Buffer.from(text))
 const derTrue = Buffer.from([0x01, 0x01, 0xff])
-const bits = (content: Uint8Array, unused = 0): Buffer => tagged(0x03, Buffer.from([unused]), content)
+const bits = (content: Uint8Array, unusedBits = 0): Buffer =>
+  derElement(0x03, Buffer.from([unusedBits]), content)
 
 /** Object identifiers, already encoded (RFC 5280, RFC 8410). */
-const oid = (hex: string): Buffer => tagged(0x06, Buffer.from(hex, 'hex'))
+const oid = (hex: string): Buffer => derElement(0x06, Buffer.from(hex, 'hex'))
 const ed25519 = sequence(oid('2b6570'))
 const commonName = oid('550403')
 const organization = oid('55040a')
@@ -39,8 +40,8 @@ const serverAuth = oid('2b06010505070301')
 function encodeTime(epochMs: number): Buffer {
   const digits = new Date(epochMs).toISOString().replace(/[-:T]/g, '').slice(0, 14)
   return digits < '2050'
-    ? tagged(0x17, Buffer.from(`${digits.slice(2)}Z`))
-    : tagged(0x18, Buffer.from(`${digits}Z`))
+    ? derElement(0x17, Buffer.from(`${digits.slice(2)}Z`))
+    : derElement(0x18, Buffer.from(`${digits}Z`))
 }
 
 function distinguishedName(name: string): Buffer {
@@ -50,8 +51,8 @@ function distinguishedName(name: string): Buffer {
 
 function derivePrivateKey(name: string): KeyObject {
   const seed = createHash('sha256').update(`sample key of ${name}`).digest()
-  const prefix = Buffer.from('302e020100300506032b657004220420', 'hex')
-  return createPrivateKey({ key: Buffer.concat([prefix, seed]), format: 'der', type: 'pkcs8' })
+  const pkcs8Header = Buffer.from('302e020100300506032b657004220420', 'hex')
+  return createPrivateKey({ key: Buffer.concat([pkcs8Header, seed]), format: 'der', type: 'pkcs8' })
 }
 
 export interface CertificateRequest {
@@ -75,9 +76,12 @@ function encodeExtensions({ name, issuer, dnsNames = [] }: CertificateRequest): 
       : [
           sequence(keyUsage, derTrue, octets(bits(Buffer.from([0x80]), 7))),
           sequence(extendedKeyUsage, octets(sequence(serverAuth))),
-          sequence(subjectAltName, octets(sequence(...dnsNames.map(dns => tagged(0x82, Buffer.from(dns)))))),
+          sequence(
+            subjectAltName,
+            octets(sequence(...dnsNames.map(dns => derElement(0x82, Buffer.from(dns))))),
+          ),
         ]
-  return tagged(0xa3, sequence(...entries))
+  return derElement(0xa3, sequence(...entries))
 }
 
 /** Returns a PEM-encoded certificate. */
@@ -86,9 +90,9 @@ export function createCertificate(request: CertificateRequest): string {
   const publicKey = createPublicKey(derivePrivateKey(name)).export({ format: 'der', type: 'spki' })
   const serial = createHash('sha256').update(`${name}|${issuer}|${notBefore}`).digest().subarray(0, 16)
   serial[0] = ((serial[0] ?? 0) & 0x7f) | 0x40
-  const content = sequence(
-    tagged(0xa0, tagged(0x02, Buffer.from([2]))),
-    tagged(0x02, serial),
+  const tbsCertificate = sequence(
+    derElement(0xa0, derElement(0x02, Buffer.from([2]))),
+    derElement(0x02, serial),
     ed25519,
     distinguishedName(issuer),
     sequence(encodeTime(notBefore), encodeTime(notAfter)),
@@ -96,8 +100,8 @@ export function createCertificate(request: CertificateRequest): string {
     publicKey,
     encodeExtensions(request),
   )
-  const signature = sign(null, content, derivePrivateKey(issuer))
-  return toPem('CERTIFICATE', sequence(content, ed25519, bits(signature)))
+  const signature = sign(null, tbsCertificate, derivePrivateKey(issuer))
+  return toPem('CERTIFICATE', sequence(tbsCertificate, ed25519, bits(signature)))
 }
 
 /** Returns the PEM-encoded private key for `createCertificate({ name })`. */

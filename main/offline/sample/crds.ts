@@ -130,7 +130,7 @@ const kustomizations: CrdOptions = {
 export function addCrd(builder: SampleBuilder, options: CrdOptions): void {
   const { group, version = 'v1', plural, kind, shortNames, scope = 'Namespaced' } = options
   const { columns, spec, status, hasOtherFields } = options
-  const created = builder.ago(340 * days)
+  const createdAt = builder.ago(340 * days)
   const names = { plural, singular: kind.toLowerCase(), kind, listKind: `${kind}List`, shortNames }
   const schema = {
     openAPIV3Schema: {
@@ -147,11 +147,11 @@ export function addCrd(builder: SampleBuilder, options: CrdOptions): void {
   const condition = (type: string, reason: string, message: string): object => ({
     type,
     status: 'True',
-    lastTransitionTime: toTimestamp(created),
+    lastTransitionTime: toTimestamp(createdAt),
     reason,
     message,
   })
-  const object = makeObject('CustomResourceDefinition', '', `${plural}.${group}`, created, {
+  const object = makeObject('CustomResourceDefinition', '', `${plural}.${group}`, createdAt, {
     labels: { team: 'platform' },
     generation: 1,
     spec: {
@@ -183,8 +183,8 @@ export function addCrd(builder: SampleBuilder, options: CrdOptions): void {
 }
 
 function addReplicaLimit(builder: SampleBuilder, namespace: string, name: string, spec: object): void {
-  const created = builder.ago(95 * days)
-  builder.create('ReplicaLimit', namespace, name, created, {
+  const createdAt = builder.ago(95 * days)
+  builder.create('ReplicaLimit', namespace, name, createdAt, {
     labels: { team: namespace },
     generation: 1,
     spec,
@@ -198,9 +198,9 @@ function addCertificate(
   host: string,
   daysLeft: number,
 ): void {
-  const created = builder.ago(210 * days)
-  const issued = builder.ago((90 - daysLeft) * days)
-  const object: KubeObject = makeObject('Certificate', namespace, name, created, {
+  const createdAt = builder.ago(210 * days)
+  const issuedAt = builder.ago((90 - daysLeft) * days)
+  const object: KubeObject = makeObject('Certificate', namespace, name, createdAt, {
     labels: { team: namespace },
     generation: 1,
     spec: {
@@ -217,10 +217,10 @@ function addCertificate(
           status: 'True',
           reason: 'Ready',
           message: 'Certificate is up to date and has not expired',
-          lastTransitionTime: toTimestamp(issued + minutes),
+          lastTransitionTime: toTimestamp(issuedAt + minutes),
         },
       ],
     },
   })
-  builder.apply(object, { controller: 'cert-manager-certificates-readiness', statusTime: issued + minutes })
+  builder.apply(object, { controller: 'cert-manager-certificates-readiness', statusTime: issuedAt + minutes })
 }

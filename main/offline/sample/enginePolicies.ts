@@ -145,7 +145,7 @@ violation[{"msg": msg}] {
 
 function addGatekeeperPolicies(add: AddObject, auditTimestamp: string): void {
   const target = 'admission.k8s.gatekeeper.sh'
-  const pod = { id: 'gatekeeper', observedGeneration: 1 }
+  const podStatus = { id: 'gatekeeper', observedGeneration: 1 }
   const addTemplate = (kind: SampleKindName, parameter: string, code: object): void => {
     const openAPIV3Schema = { type: 'object', properties: { [parameter]: { type: 'string' } } }
     add('ConstraintTemplate', '', kind.toLowerCase(), {
@@ -153,7 +153,7 @@ function addGatekeeperPolicies(add: AddObject, auditTimestamp: string): void {
         crd: { spec: { names: { kind }, validation: { openAPIV3Schema } } },
         targets: [{ target, ...code }],
       },
-      status: { created: true, byPod: [pod] },
+      status: { created: true, byPod: [podStatus] },
     })
   }
   const addConstraint = (
@@ -178,7 +178,7 @@ function addGatekeeperPolicies(add: AddObject, auditTimestamp: string): void {
       },
       status: {
         auditTimestamp,
-        byPod: [{ ...pod, enforced: true }],
+        byPod: [{ ...podStatus, enforced: true }],
         totalViolations: violations.length,
         violations,
       },

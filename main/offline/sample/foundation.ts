@@ -141,11 +141,11 @@ function makeNodeLease(
       renewTime: new Date(now).toISOString().replace('Z', '000Z'),
     },
   })
-  const owned = {
+  const leaseWithOwner = {
     ...lease,
     metadata: { ...lease.metadata, ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid }] },
   }
-  return withManagedFields(owned, { manager: 'kubelet', time: now })
+  return withManagedFields(leaseWithOwner, { manager: 'kubelet', time: now })
 }
 
 function addStorageClasses(builder: SampleBuilder): void {

@@ -48,17 +48,17 @@ export function recordCrash(store: SnapshotStore, now: number): void {
       { type: 'crashLooping', restarts, lastRestartAge: 0 },
       now,
     )
-    const crashed = store.put(
+    const crashedPod = store.put(
       kinds.Pod,
       touchManager(mergeFields(pod, 'status', { containerStatuses: [status] }), 'kubelet', now),
     )
-    upsertEvent(store, event => makeBackOffEvent(crashed, event.first, now, event.count + 2), now)
-    upsertEvent(store, event => makeStartedEvent(crashed, event.first, now, event.count + 1), now)
+    upsertEvent(store, event => makeBackOffEvent(crashedPod, event.firstSeen, now, event.count + 2), now)
+    upsertEvent(store, event => makeStartedEvent(crashedPod, event.firstSeen, now, event.count + 1), now)
   }
 }
 
 interface EventSeries {
-  readonly first: number
+  readonly firstSeen: number
   readonly count: number
 }
 
@@ -68,7 +68,7 @@ function upsertEvent(
   createEvent: (series: EventSeries) => KubeObject,
   now: number,
 ): void {
-  const draft = createEvent({ first: now, count: 0 })
+  const draft = createEvent({ firstSeen: now, count: 0 })
   const existing = store
     .collection(kinds.Event)
     .list(draft.metadata.namespace)
@@ -79,11 +79,11 @@ function upsertEvent(
           (draft.involvedObject as { readonly uid?: string }).uid,
     )
   if (existing === undefined) {
-    store.put(getStoredResource(draft), createEvent({ first: now - minutes, count: 1 }))
+    store.put(getStoredResource(draft), createEvent({ firstSeen: now - minutes, count: 1 }))
     return
   }
   const updated = createEvent({
-    first: Date.parse(String(existing.firstTimestamp)),
+    firstSeen: Date.parse(String(existing.firstTimestamp)),
     count: Number(existing.count),
   })
   store.put(getStoredResource(updated), { ...updated, metadata: existing.metadata })

@@ -7,13 +7,13 @@ import { appLabels, makeContainer, type WorkloadOptions } from './workloads.ts'
 export interface CronJobOptions extends Omit<WorkloadOptions, 'replicas'> {
   readonly schedule: string
   /** Milliseconds since each recent Job started, newest first. */
-  readonly runs: readonly number[]
+  readonly runAges: readonly number[]
   readonly durationMs: number
 }
 
 /** Adds a CronJob with its recent completed Jobs and their Pods. */
 export function addCronJob(builder: SampleBuilder, options: CronJobOptions): KubeObject {
-  const { namespace, name, age, schedule, runs, durationMs } = options
+  const { namespace, name, age, schedule, runAges, durationMs } = options
   const container = makeContainer({ ...options, replicas: 1 })
   const podTemplate = {
     metadata: { labels: appLabels(options) },
@@ -29,29 +29,29 @@ export function addCronJob(builder: SampleBuilder, options: CronJobOptions): Kub
     successfulJobsHistoryLimit: 3,
     failedJobsHistoryLimit: 1,
   }
-  const last = builder.ago(runs[0] ?? days)
+  const lastRunAt = builder.ago(runAges[0] ?? days)
   const status =
-    runs.length === 0
+    runAges.length === 0
       ? {}
-      : { lastScheduleTime: toTimestamp(last), lastSuccessfulTime: toTimestamp(last + durationMs) }
+      : { lastScheduleTime: toTimestamp(lastRunAt), lastSuccessfulTime: toTimestamp(lastRunAt + durationMs) }
   const labels = appLabels(options)
-  const cron = makeObject('CronJob', namespace, name, created, { labels, generation: 2, spec, status })
-  builder.apply(cron, { controller: 'kube-controller-manager', statusTime: last + durationMs })
-  for (const run of runs) addJob(builder, cron, options, builder.ago(run), podTemplate, container)
-  return cron
+  const cronJob = makeObject('CronJob', namespace, name, created, { labels, generation: 2, spec, status })
+  builder.apply(cronJob, { controller: 'kube-controller-manager', statusTime: lastRunAt + durationMs })
+  for (const runAge of runAges) addJob(builder, cronJob, options, builder.ago(runAge), podTemplate, container)
+  return cronJob
 }
 
 function addJob(
   builder: SampleBuilder,
-  cron: KubeObject,
+  cronJob: KubeObject,
   options: CronJobOptions,
-  started: number,
+  startedAt: number,
   template: { readonly spec: Record<string, unknown> },
   container: ContainerOptions,
 ): void {
   const { namespace, durationMs } = options
-  const name = `${options.name}-${Math.floor(started / minutes)}`
-  const base = makeObject('Job', namespace, name, started, { owner: cron })
+  const name = `${options.name}-${Math.floor(startedAt / minutes)}`
+  const base = makeObject('Job', namespace, name, startedAt, { owner: cronJob })
   const labels = {
     ...appLabels(options),
     'batch.kubernetes.io/controller-uid': base.metadata.uid ?? '',
@@ -59,19 +59,19 @@ function addJob(
     'job-name': name,
   }
   const manager = 'kube-controller-manager'
-  const ended = toTimestamp(started + durationMs)
+  const endedAt = toTimestamp(startedAt + durationMs)
   const condition = (type: string): object => ({
     type,
     status: 'True',
-    lastProbeTime: ended,
-    lastTransitionTime: ended,
+    lastProbeTime: endedAt,
+    lastTransitionTime: endedAt,
     reason: 'CompletionsReached',
     message: 'Reached expected number of succeeded pods',
   })
-  const job = makeObject('Job', namespace, name, started, {
-    owner: cron,
+  const job = makeObject('Job', namespace, name, startedAt, {
+    owner: cronJob,
     labels,
-    annotations: { 'batch.kubernetes.io/cronjob-scheduled-timestamp': toTimestamp(started) },
+    annotations: { 'batch.kubernetes.io/cronjob-scheduled-timestamp': toTimestamp(startedAt) },
     generation: 1,
     spec: {
       parallelism: 1,
@@ -84,15 +84,22 @@ function addJob(
     },
     status: {
       conditions: [condition('SuccessCriteriaMet'), condition('Complete')],
-      startTime: toTimestamp(started),
-      completionTime: ended,
+      startTime: toTimestamp(startedAt),
+      completionTime: endedAt,
       succeeded: 1,
       terminating: 0,
       ready: 0,
       uncountedTerminatedPods: {},
     },
   })
-  builder.apply(job, { manager, controller: manager, statusTime: started + durationMs })
-  const pod = { name: podName(job, 0), created: started, owner: job, labels, spec: template.spec, container }
+  builder.apply(job, { manager, controller: manager, statusTime: startedAt + durationMs })
+  const pod = {
+    name: podName(job, 0),
+    created: startedAt,
+    owner: job,
+    labels,
+    spec: template.spec,
+    container,
+  }
   builder.add(makePod(builder, { ...pod, state: { type: 'completed', durationMs } }))
 }

@@ -61,8 +61,8 @@ const nginx: LogProfile = {
     const status = pick(ctx, [200, 200, 200, 200, 200, 304, 304, 404, 499, 502])
     const path = pick(ctx, paths)
     const date = new Date(ctx.now)
-    const stamp = `${String(date.getUTCDate()).padStart(2, '0')}/${months[date.getUTCMonth()]}/${date.getUTCFullYear()}:${iso(ctx.now).slice(11, 19)} +0000`
-    const line = `${randomIp(ctx)} - - [${stamp}] "GET ${path} HTTP/1.1" ${status} ${randomInt(ctx, 0, 42_000)} "-" "${pick(ctx, agents)}" ${(ctx.random() * 0.4).toFixed(3)}`
+    const timestamp = `${String(date.getUTCDate()).padStart(2, '0')}/${months[date.getUTCMonth()]}/${date.getUTCFullYear()}:${iso(ctx.now).slice(11, 19)} +0000`
+    const line = `${randomIp(ctx)} - - [${timestamp}] "GET ${path} HTTP/1.1" ${status} ${randomInt(ctx, 0, 42_000)} "-" "${pick(ctx, agents)}" ${(ctx.random() * 0.4).toFixed(3)}`
     if (status !== 502) return [line]
     return [
       `${nginxTime(ctx.now)} [error] 29#29: *${randomInt(ctx, 1000, 99_999)} connect() failed (111: Connection refused) while connecting to upstream, client: ${randomIp(ctx)}, server: shop, request: "GET ${path} HTTP/1.1", upstream: "http://10.96.21.64:8080${path}"`,
@@ -73,10 +73,10 @@ const nginx: LogProfile = {
 
 const nginxTime = (now: number): string => iso(now).slice(0, 19).replaceAll('-', '/').replace('T', ' ')
 
-function klogLine(ctx: LogContext, letter: 'I' | 'W' | 'E', file: string, text: string): string {
+function klogLine(ctx: LogContext, severity: 'I' | 'W' | 'E', file: string, text: string): string {
   const timestamp = iso(ctx.now)
-  const head = `${letter}${timestamp.slice(5, 7)}${timestamp.slice(8, 10)} ${timestamp.slice(11, 23)}000`
-  return `${head}       1 ${file}] ${text}`
+  const prefix = `${severity}${timestamp.slice(5, 7)}${timestamp.slice(8, 10)} ${timestamp.slice(11, 23)}000`
+  return `${prefix}       1 ${file}] ${text}`
 }
 
 /** klog output of a Kubernetes controller. */
@@ -265,14 +265,14 @@ const database: LogProfile = {
     `${iso(now).replace('T', ' ').replace('Z', '')} UTC [1] LOG:  database system is ready to accept connections`,
   ],
   recurring: ctx => {
-    const head = `${iso(ctx.now).replace('T', ' ').replace('Z', '')} UTC [${randomInt(ctx, 30, 90)}]`
+    const prefix = `${iso(ctx.now).replace('T', ' ').replace('Z', '')} UTC [${randomInt(ctx, 30, 90)}]`
     if (ctx.random() < 0.12)
       return [
-        `${head} ERROR:  deadlock detected`,
-        `${head} DETAIL:  Process ${randomInt(ctx, 30, 60)} waits for ShareLock on transaction ${randomInt(ctx, 9_000_000, 9_100_000)}.`,
+        `${prefix} ERROR:  deadlock detected`,
+        `${prefix} DETAIL:  Process ${randomInt(ctx, 30, 60)} waits for ShareLock on transaction ${randomInt(ctx, 9_000_000, 9_100_000)}.`,
       ]
     return [
-      `${head} LOG:  checkpoint complete: wrote ${randomInt(ctx, 20, 900)} buffers (${(ctx.random() * 3).toFixed(1)}%); write=${randomInt(ctx, 2, 27)}.${randomInt(ctx, 100, 999)} s`,
+      `${prefix} LOG:  checkpoint complete: wrote ${randomInt(ctx, 20, 900)} buffers (${(ctx.random() * 3).toFixed(1)}%); write=${randomInt(ctx, 2, 27)}.${randomInt(ctx, 100, 999)} s`,
     ]
   },
 }
@@ -324,7 +324,7 @@ const job: LogProfile = {
   startup: () => ['\u001b[36m==>\u001b[0m reading the queue'],
   recurring: ctx => [
     [0, 25, 50, 75, 100]
-      .map(done => `processing batch ${randomInt(ctx, 100, 999)} ${String(done).padStart(3)} %`)
+      .map(percent => `processing batch ${randomInt(ctx, 100, 999)} ${String(percent).padStart(3)} %`)
       .join('\r'),
   ],
 }

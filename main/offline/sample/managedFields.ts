@@ -27,7 +27,7 @@ const listKeys: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Server-set metadata that has no field manager. */
-const unowned = new Set([
+const unmanagedMetadata = new Set([
   'name',
   'namespace',
   'uid',
@@ -42,7 +42,7 @@ function toFieldsV1(value: unknown, name = ''): object {
   if (Array.isArray(value)) return listFields(value, name)
   if (typeof value !== 'object' || value === null) return {}
   const entries = Object.entries(value as Fields)
-    .filter(([key, child]) => child !== undefined && !(name === 'metadata' && unowned.has(key)))
+    .filter(([key, child]) => child !== undefined && !(name === 'metadata' && unmanagedMetadata.has(key)))
     .map(([key, child]) => [`f:${key}`, toFieldsV1(child, key)] as const)
   const isMap = name === 'labels' || name === 'annotations' || name === 'data'
   return Object.fromEntries(isMap ? [['.', {}] as const, ...entries] : entries)
@@ -110,14 +110,17 @@ export function withManagedFields(object: KubeObject, managers: Managers = {}): 
   const { manager = 'argocd-controller', time = created, controller, statusTime = time } = managers
   const { metadata, status, apiVersion: _apiVersion, kind: _kind, ...rest } = object
   const { labels, annotations, ownerReferences, finalizers } = metadata
-  const owned = omitUndefined({ labels, annotations, ownerReferences, finalizers })
+  const managedMetadata = omitUndefined({ labels, annotations, ownerReferences, finalizers })
   const operation = manager === 'argocd-controller' ? ('Apply' as const) : ('Update' as const)
   return withManagers(object, [
     {
       manager,
       operation,
       time,
-      fields: { ...(Object.keys(owned).length === 0 ? {} : { metadata: owned }), ...rest },
+      fields: {
+        ...(Object.keys(managedMetadata).length === 0 ? {} : { metadata: managedMetadata }),
+        ...rest,
+      },
     },
     ...(status === undefined || controller === undefined
       ? []

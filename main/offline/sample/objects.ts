@@ -80,7 +80,7 @@ export function annotate(object: KubeObject, annotations: Readonly<Record<string
  * Returns the ages of the last two runs of a schedule that fires at `offset` in each UTC period, newest
  * first.
  */
-export function lastRuns(now: number, period: number, offset: number): readonly number[] {
+export function getLastRunAges(now: number, period: number, offset: number): readonly number[] {
   const age = (now - offset) % period
   return [age, age + period]
 }

@@ -2,7 +2,7 @@ import { registry, type SampleBuilder } from './builder.ts'
 import { base64 } from './certificates.ts'
 import { addCronJob } from './jobs.ts'
 import { addIngress, addService } from './networking.ts'
-import { days, hours, lastRuns, makeObject, minutes, requirement } from './objects.ts'
+import { days, getLastRunAges, hours, makeObject, minutes, requirement } from './objects.ts'
 import { addStatefulSet } from './stateful.ts'
 import { addDeployment, type WorkloadOptions } from './workloads.ts'
 
@@ -62,7 +62,7 @@ export function addPayments(builder: SampleBuilder): void {
     tags: ['2.5.0'],
     container: { name: 'settle', secret: 'acquirer-credentials' },
     schedule: '30 2 * * *',
-    runs: lastRuns(builder.now, days, 2.5 * hours),
+    runAges: getLastRunAges(builder.now, days, 2.5 * hours),
     durationMs: 11 * minutes + 20_000,
   })
   addObjects(builder)

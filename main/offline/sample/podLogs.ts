@@ -27,10 +27,10 @@ const maxEntries = 5000
  * return the same lines.
  */
 export function createSamplePodLogs(clock: Clock): PodLogs {
-  return { read: request => readSample(request, clock) }
+  return { read: request => streamLogs(request, clock) }
 }
 
-async function* readSample(request: LogRequest, clock: Clock): AsyncGenerator<string> {
+async function* streamLogs(request: LogRequest, clock: Clock): AsyncGenerator<string> {
   const { pod, container, isPrevious, tailLines, follow, signal } = request
   const run = getRun(pod, container, isPrevious)
   const profile = getLogProfile(container)
@@ -51,9 +51,9 @@ async function* readSample(request: LogRequest, clock: Clock): AsyncGenerator<st
 function getRun(pod: KubeObject, container: string, isPrevious: boolean): ContainerRun {
   const status = containerStatusOf(pod, container)
   const state = isMapping(status.state) ? status.state : {}
-  const last = isMapping(status.lastState) ? status.lastState.terminated : undefined
-  const current = state.running ?? state.terminated ?? last
-  const selected = isPrevious ? last : current
+  const previous = isMapping(status.lastState) ? status.lastState.terminated : undefined
+  const current = state.running ?? state.terminated ?? previous
+  const selected = isPrevious ? previous : current
   const fields = isMapping(selected) ? selected : {}
   const start = Date.parse(String(fields.startedAt ?? pod.metadata.creationTimestamp ?? '')) || 0
   const end = Date.parse(String(fields.finishedAt ?? '')) || null
@@ -71,13 +71,13 @@ function getLinesBetween(
 ): readonly Line[] {
   const end = Math.min(until, run.end ?? until)
   const { intervalMs } = profile
-  const last = Math.floor(end / intervalMs)
-  const first = Math.max(Math.floor(Math.max(from, run.start) / intervalMs), last - maxEntries)
+  const lastSlot = Math.floor(end / intervalMs)
+  const firstSlot = Math.max(Math.floor(Math.max(from, run.start) / intervalMs), lastSlot - maxEntries)
   const lines: Line[] =
-    first <= Math.floor(run.start / intervalMs)
+    firstSlot <= Math.floor(run.start / intervalMs)
       ? generateLines(profile.startup, 'begin', run.start, pod, run)
       : []
-  for (let slot = first; slot <= last; slot++) {
+  for (let slot = firstSlot; slot <= lastSlot; slot++) {
     const time = slot * intervalMs + Math.floor(createRandom(`${run.seed}@${slot}`)() * intervalMs * 0.8)
     if (time > run.start) lines.push(...generateLines(profile.recurring, `${slot}`, time, pod, run))
   }

@@ -96,7 +96,7 @@ const containerId = (...parts: readonly string[]): string =>
 function makeTerminatedState(
   container: ContainerOptions,
   exitCode: number,
-  finished: number,
+  finishedAt: number,
   durationMs: number,
   id: string,
 ): object {
@@ -104,8 +104,8 @@ function makeTerminatedState(
     terminated: {
       exitCode,
       reason: exitCode === 0 ? 'Completed' : 'Error',
-      startedAt: toTimestamp(finished - durationMs),
-      finishedAt: toTimestamp(finished),
+      startedAt: toTimestamp(finishedAt - durationMs),
+      finishedAt: toTimestamp(finishedAt),
       containerID: containerId(container.name, id),
     },
   }
@@ -124,28 +124,34 @@ export function makeContainerStatus(
     image: container.image,
     imageID: `${container.image.split(':')[0]}@sha256:${createHash('sha256').update(container.image).digest('hex')}`,
   }
-  const makeStatus = (current: object, restartCount = 0, lastState = {}): object => {
+  const makeStatus = (currentState: object, restartCount = 0, lastState = {}): object => {
     const isRunning = state.type === 'running'
-    return { ...common, ready: isRunning, started: isRunning, restartCount, state: current, lastState }
+    return { ...common, ready: isRunning, started: isRunning, restartCount, state: currentState, lastState }
   }
   switch (state.type) {
     case 'running': {
       const { restarts = 0, lastRestartAge = 0 } = state
-      const last =
+      const lastState =
         restarts === 0
           ? {}
           : makeTerminatedState(container, 137, now - lastRestartAge, 40 * minutes, `${uid}${restarts}`)
       const running = {
         startedAt: toTimestamp(restarts === 0 ? created + 4000 : now - lastRestartAge + 1000),
       }
-      return { ...makeStatus({ running }, restarts, last), containerID: containerId(uid, String(restarts)) }
+      return {
+        ...makeStatus({ running }, restarts, lastState),
+        containerID: containerId(uid, String(restarts)),
+      }
     }
     case 'crashLooping': {
       const { restarts, lastRestartAge } = state
       const message = `back-off 5m0s restarting failed container=${container.name} pod=${name}_${namespace}(${uid})`
       const waiting = { reason: 'CrashLoopBackOff', message }
-      const last = makeTerminatedState(container, 1, now - lastRestartAge, 2000, `${uid}${restarts}`)
-      return { ...makeStatus({ waiting }, restarts, last), containerID: containerId(uid, String(restarts)) }
+      const lastState = makeTerminatedState(container, 1, now - lastRestartAge, 2000, `${uid}${restarts}`)
+      return {
+        ...makeStatus({ waiting }, restarts, lastState),
+        containerID: containerId(uid, String(restarts)),
+      }
     }
     case 'imagePullBackOff': {
       const message = `Back-off pulling image "${container.image}": ErrImagePull: failed to pull and unpack image "${container.image}": not found`

@@ -33,7 +33,7 @@ export class RollingUpdate {
 
   /** Runs the next step. Returns 'more' while the rollout is in progress. */
   step(now: number): 'more' | 'done' {
-    const uid = this.#deployment()?.metadata.uid
+    const uid = this.#getDeployment()?.metadata.uid
     if (uid === undefined || this.#isManaged(uid)) return 'done'
     // Stop if any node is cordoned, because these Pods bypass the scheduler and could run on it.
     const nodes = this.#store.collection(kinds.Node).list()
@@ -44,7 +44,7 @@ export class RollingUpdate {
       return 'more'
     }
     const index = this.#replacedCount++
-    this.#replace(index, now)
+    this.#replacePod(index, now)
     if (this.#replacedCount < this.#workload.replicas) return 'more'
     this.#finish(now)
     this.#replacedCount = null
@@ -54,7 +54,7 @@ export class RollingUpdate {
   #begin(now: number): void {
     const tags = [...this.#workload.tags, nextTag(this.#workload.tags.at(-1) ?? '')].slice(-3)
     this.#workload = { ...webWorkload, tags }
-    const deployment = this.#deployment()
+    const deployment = this.#getDeployment()
     if (deployment === null) return
     const { namespace } = this.#workload
     const hash = templateHash(namespace, this.#workload.name, tags.at(-1) ?? '')
@@ -67,10 +67,10 @@ export class RollingUpdate {
     const updated = { ...bumped, metadata: { ...bumped.metadata, generation } }
     this.#store.put(kinds.Deployment, touchManager(updated, 'argocd-controller', now))
     const replicaSet = makeReplicaSet(this.#builder, updated, this.#workload, tags.length - 1, true)
-    const newSet = annotate(replicaSet, { 'deployment.kubernetes.io/revision': String(revision) })
+    const newReplicaSet = annotate(replicaSet, { 'deployment.kubernetes.io/revision': String(revision) })
     this.#store.put(kinds.ReplicaSet, {
-      ...newSet,
-      metadata: { ...newSet.metadata, creationTimestamp: toTimestamp(now) },
+      ...newReplicaSet,
+      metadata: { ...newReplicaSet.metadata, creationTimestamp: toTimestamp(now) },
     })
     this.#pruneReplicaSets(hash)
     this.#recordEvent(
@@ -81,14 +81,16 @@ export class RollingUpdate {
     )
   }
 
-  #replace(index: number, now: number): void {
+  #replacePod(index: number, now: number): void {
     const { namespace, name, tags } = this.#workload
     const hash = templateHash(namespace, name, tags.at(-1) ?? '')
     const replicaSet = this.#store.get(kinds.ReplicaSet, namespace, `${name}-${hash}`)
     if (replicaSet === null) return
     const pod = makeReplica(this.#builder, replicaSet, this.#workload, index, now)
     this.#store.put(kinds.Pod, pod)
-    const [oldPod] = this.#list('Pod').filter(({ metadata }) => metadata.labels?.['pod-template-hash'] !== hash)
+    const [oldPod] = this.#list('Pod').filter(
+      ({ metadata }) => metadata.labels?.['pod-template-hash'] !== hash,
+    )
     if (oldPod !== undefined) this.#store.remove(kinds.Pod, namespace, oldPod.metadata.name)
     this.#updateEndpoints()
     this.#recordEvent(
@@ -115,14 +117,14 @@ export class RollingUpdate {
       })
       this.#store.put(kinds.ReplicaSet, scaled)
     }
-    const deployment = this.#deployment()
+    const deployment = this.#getDeployment()
     if (deployment === null) return
     const created = Date.parse(deployment.metadata.creationTimestamp ?? '')
     const status = makeDeploymentStatus(deployment, replicas, replicas, created, now)
     this.#store.put(kinds.Deployment, touchManager({ ...deployment, status }, 'kube-controller-manager', now))
   }
 
-  #deployment(): KubeObject | null {
+  #getDeployment(): KubeObject | null {
     return this.#store.get(kinds.Deployment, this.#workload.namespace, this.#workload.name)
   }
 
@@ -134,11 +136,11 @@ export class RollingUpdate {
   }
 
   /** Keeps four ReplicaSets, like a small revisionHistoryLimit. */
-  #pruneReplicaSets(current: string): void {
-    const past = this.#list('ReplicaSet')
-      .filter(({ metadata }) => !metadata.name.endsWith(current))
+  #pruneReplicaSets(currentHash: string): void {
+    const oldReplicaSets = this.#list('ReplicaSet')
+      .filter(({ metadata }) => !metadata.name.endsWith(currentHash))
       .sort((a, b) => revisionOf(a) - revisionOf(b))
-    for (const replicaSet of past.slice(0, Math.max(0, past.length - 3)))
+    for (const replicaSet of oldReplicaSets.slice(0, Math.max(0, oldReplicaSets.length - 3)))
       this.#store.remove(kinds.ReplicaSet, this.#workload.namespace, replicaSet.metadata.name)
   }
 
@@ -160,8 +162,11 @@ export class RollingUpdate {
     const event = makeEvent({ involvedObject, reason, message, component, firstSeen: now })
     this.#store.put(getStoredResource(event), event)
     const events = this.#store.collection(kinds.Event).list(this.#workload.namespace)
-    const old = events.filter(({ lastTimestamp }) => now - Date.parse(String(lastTimestamp)) > 60 * 60_000)
-    for (const { metadata } of old) this.#store.remove(kinds.Event, metadata.namespace ?? '', metadata.name)
+    const expired = events.filter(
+      ({ lastTimestamp }) => now - Date.parse(String(lastTimestamp)) > 60 * 60_000,
+    )
+    for (const { metadata } of expired)
+      this.#store.remove(kinds.Event, metadata.namespace ?? '', metadata.name)
   }
 }
 

@@ -63,14 +63,16 @@ describe('sample cluster', () => {
   })
 
   it('keeps old ReplicaSets scaled to zero', () => {
-    const sets = ofKind('ReplicaSet').filter(
+    const replicaSets = ofKind('ReplicaSet').filter(
       ({ metadata }) => metadata.labels?.['app.kubernetes.io/name'] === 'web',
     )
-    expect(sets.length).toBe(3)
+    expect(replicaSets.length).toBe(3)
     expect(
-      sets.map(({ metadata }) => metadata.annotations?.['deployment.kubernetes.io/revision']).sort(),
+      replicaSets.map(({ metadata }) => metadata.annotations?.['deployment.kubernetes.io/revision']).sort(),
     ).toEqual(['1', '2', '3'])
-    expect(sets.filter(({ spec }) => (spec as { readonly replicas: number }).replicas > 0).length).toBe(1)
+    expect(
+      replicaSets.filter(({ spec }) => (spec as { readonly replicas: number }).replicas > 0).length,
+    ).toBe(1)
     expect(ofKind('ControllerRevision').length).toBeGreaterThan(5)
   })
 
@@ -105,7 +107,7 @@ it.each([
   expect(match?.schema.priorityLevel).toBe(level)
 })
 
-interface Hook {
+interface Webhook {
   readonly name: string
   readonly failurePolicy: string
   readonly clientConfig: {
@@ -118,36 +120,37 @@ interface Hook {
   readonly objectSelector: object
 }
 
-const hooks = objects
+const allWebhooks = objects
   .filter(({ kind }) => kind.endsWith('WebhookConfiguration'))
-  .flatMap(({ webhooks }) => webhooks as readonly Hook[])
-const hook = (name: string): Hook => hooks.find(webhook => webhook.name.startsWith(name)) as Hook
-const parseBundle = ({ clientConfig }: Hook) =>
+  .flatMap(({ webhooks }) => webhooks as readonly Webhook[])
+const findWebhook = (name: string): Webhook =>
+  allWebhooks.find(webhook => webhook.name.startsWith(name)) as Webhook
+const parseBundle = ({ clientConfig }: Webhook) =>
   new X509Certificate(Buffer.from(clientConfig.caBundle ?? '', 'base64'))
 const daysLeft = (bundle: X509Certificate): number => (Date.parse(bundle.validTo) - now) / days
 
 describe('sample webhooks', () => {
   it('include at least eight, covering each misconfiguration', () => {
-    expect(hooks.length).toBeGreaterThanOrEqual(8)
-    expect(daysLeft(parseBundle(hook('namespaces.quota')))).toBeCloseTo(-12)
-    expect(daysLeft(parseBundle(hook('webhook.cert-manager')))).toBeCloseTo(8)
-    expect(daysLeft(parseBundle(hook('images.guard')))).toBeGreaterThan(1000)
-    expect(hook('changes.audit').clientConfig.url).toMatch(/^https:/)
-    expect(hook('images.guard').matchConditions?.length).toBe(2)
-    expect(hook('images.guard').objectSelector).toMatchObject({
+    expect(allWebhooks.length).toBeGreaterThanOrEqual(8)
+    expect(daysLeft(parseBundle(findWebhook('namespaces.quota')))).toBeCloseTo(-12)
+    expect(daysLeft(parseBundle(findWebhook('webhook.cert-manager')))).toBeCloseTo(8)
+    expect(daysLeft(parseBundle(findWebhook('images.guard')))).toBeGreaterThan(1000)
+    expect(findWebhook('changes.audit').clientConfig.url).toMatch(/^https:/)
+    expect(findWebhook('images.guard').matchConditions?.length).toBe(2)
+    expect(findWebhook('images.guard').objectSelector).toMatchObject({
       matchExpressions: [{ operator: 'DoesNotExist' }],
     })
   })
 
   it('reference a missing Service whose name exists in another namespace', () => {
-    const { service } = hook('volumes.ledger').clientConfig
+    const { service } = findWebhook('volumes.ledger').clientConfig
     expect(service).toMatchObject({ namespace: 'payments', name: 'ledger-guard' })
     expect(findObject('Service', 'ledger-guard', 'payments')).toBeUndefined()
     expect(findObject('Service', 'ledger-guard', 'platform')).toBeDefined()
   })
 
   it('include a fail-closed webhook that blocks its own unready backend', () => {
-    const deadlock = hook('signatures.images')
+    const deadlock = findWebhook('signatures.images')
     const namespace = findObject('Namespace', deadlock.clientConfig.service?.namespace ?? '')
     const selector = toLabelSelector(deadlock.namespaceSelector)
     expect([
@@ -165,15 +168,15 @@ describe('sample webhooks', () => {
 
   it('have serving certificates with the right host name, signed by their CA', () => {
     for (const [name, namespace, webhook] of [
-      ['policy-guard', 'platform', hook('images.guard')],
-      ['cert-manager-webhook', 'cert-manager', hook('webhook.cert-manager')],
+      ['policy-guard', 'platform', findWebhook('images.guard')],
+      ['cert-manager-webhook', 'cert-manager', findWebhook('webhook.cert-manager')],
     ] as const) {
       const secret = findObject('Secret', `${name}-tls`, namespace)
-      const serving = new X509Certificate(
+      const certificate = new X509Certificate(
         Buffer.from((required(secret).data as Readonly<Record<string, string>>)['tls.crt'] ?? '', 'base64'),
       )
-      expect(serving.checkHost(`${name}.${namespace}.svc`)).toBe(`${name}.${namespace}.svc`)
-      expect(serving.verify(parseBundle(webhook).publicKey)).toBe(true)
+      expect(certificate.checkHost(`${name}.${namespace}.svc`)).toBe(`${name}.${namespace}.svc`)
+      expect(certificate.verify(parseBundle(webhook).publicKey)).toBe(true)
     }
   })
 })
@@ -201,16 +204,16 @@ interface Binding {
 describe('sample policies', () => {
   const bindings = ofKind('ValidatingAdmissionPolicyBinding') as unknown as readonly Binding[]
   const policy = (name: string) => findObject('ValidatingAdmissionPolicy', name) as unknown as Policy
-  const boundTo = (name: string) => bindings.filter(({ spec }) => spec.policyName === name)
+  const bindingsOf = (name: string) => bindings.filter(({ spec }) => spec.policyName === name)
 
   it('cover valid, unbound and dangling policies and each kind of parameter reference', () => {
-    expect(boundTo('replica-limits').length).toBe(2)
-    expect(boundTo('no-host-network')).toEqual([])
+    expect(bindingsOf('replica-limits').length).toBe(2)
+    expect(bindingsOf('no-host-network')).toEqual([])
     expect(bindings.filter(({ spec }) => policy(spec.policyName) === undefined).length).toBe(1)
-    const missing = boundTo('deploy-window')[0]?.spec.paramRef
-    expect(missing?.parameterNotFoundAction).toBe('Deny')
-    expect(findObject('ConfigMap', missing?.name ?? '', missing?.namespace)).toBeUndefined()
-    expect(boundTo('ingress-hosts')[0]?.spec.paramRef?.selector).toBeDefined()
+    const paramRef = bindingsOf('deploy-window')[0]?.spec.paramRef
+    expect(paramRef?.parameterNotFoundAction).toBe('Deny')
+    expect(findObject('ConfigMap', paramRef?.name ?? '', paramRef?.namespace)).toBeUndefined()
+    expect(bindingsOf('ingress-hosts')[0]?.spec.paramRef?.selector).toBeDefined()
     expect(
       ofKind('ConfigMap').filter(({ metadata }) => metadata.labels?.purpose === 'ingress-hosts').length,
     ).toBe(2)
@@ -218,12 +221,12 @@ describe('sample policies', () => {
   })
 
   it('have both current and stale type-check warnings', () => {
-    const warnings = (name: string) => policy(name).status.typeChecking.expressionWarnings?.length
+    const countWarnings = (name: string) => policy(name).status.typeChecking.expressionWarnings?.length
     const generationLag = (name: string) =>
       policy(name).metadata.generation - policy(name).status.observedGeneration
-    expect([warnings('resource-hygiene'), generationLag('resource-hygiene')]).toEqual([2, 0])
-    expect([warnings('no-latest-tag'), generationLag('no-latest-tag')]).toEqual([1, 1])
-    expect([warnings('replica-limits'), generationLag('replica-limits')]).toEqual([undefined, 0])
+    expect([countWarnings('resource-hygiene'), generationLag('resource-hygiene')]).toEqual([2, 0])
+    expect([countWarnings('no-latest-tag'), generationLag('no-latest-tag')]).toEqual([1, 1])
+    expect([countWarnings('replica-limits'), generationLag('replica-limits')]).toEqual([undefined, 0])
   })
 
   it('include bound mutating policies of both patch types', () => {
@@ -354,11 +357,11 @@ describe('sample activity', () => {
       .collection(kinds.Pod)
       .list('shop')
       .filter(({ metadata }) => metadata.name.startsWith('web-'))
-    const sets = store
+    const replicaSets = store
       .collection(kinds.ReplicaSet)
       .list('shop')
       .filter(({ metadata }) => metadata.name.startsWith('web-'))
-    expect([pods.length, sets.length]).toEqual([3, 4])
+    expect([pods.length, replicaSets.length]).toEqual([3, 4])
     const slice = store
       .collection(kinds.EndpointSlice)
       .list('shop')
@@ -368,7 +371,7 @@ describe('sample activity', () => {
     ).map(({ targetRef }) => targetRef.name)
     expect(targets.sort()).toEqual(pods.map(({ metadata }) => metadata.name).sort())
     expect(store.collection(kinds.Event).size).toBeLessThan(120)
-    const uids = new Set(sets.map(({ metadata }) => metadata.uid))
+    const uids = new Set(replicaSets.map(({ metadata }) => metadata.uid))
     for (const { metadata } of pods) expect(uids).toContain(metadata.ownerReferences?.[0]?.uid)
   })
 

@@ -3,7 +3,7 @@ import { registry, type SampleBuilder } from './builder.ts'
 import { base64, createCertificate, getPrivateKeyPem } from './certificates.ts'
 import { addCronJob } from './jobs.ts'
 import { addIngress, addService } from './networking.ts'
-import { days, hours, lastRuns, makeObject, minutes, toTimestamp } from './objects.ts'
+import { days, getLastRunAges, hours, makeObject, minutes, toTimestamp } from './objects.ts'
 import { addStatefulSet } from './stateful.ts'
 import { addDeployment, type WorkloadOptions } from './workloads.ts'
 
@@ -140,7 +140,7 @@ function addThumbnails(builder: SampleBuilder): void {
     tags: ['0.9.7'],
     container: { name: 'thumbnails', args: ['--since=1h'] },
     schedule: '15 * * * *',
-    runs: lastRuns(builder.now, hours, 15 * minutes),
+    runAges: getLastRunAges(builder.now, hours, 15 * minutes),
     durationMs: 95_000,
   })
 }

@@ -67,15 +67,15 @@ export function addStatefulSet(builder: SampleBuilder, options: StatefulSetOptio
   }
   const base = makeObject('StatefulSet', namespace, name, created, { labels, generation: tags.length, spec })
   const hash = addRevisions(builder, base, options)
-  const ready = countReadyReplicas(options)
+  const readyCount = countReadyReplicas(options)
   const revision = `${name}-${hash}`
   const status = {
     observedGeneration: tags.length,
     replicas,
-    readyReplicas: ready,
+    readyReplicas: readyCount,
     currentReplicas: replicas,
     updatedReplicas: replicas,
-    availableReplicas: ready,
+    availableReplicas: readyCount,
     currentRevision: revision,
     updateRevision: revision,
     collisionCount: 0,
@@ -169,15 +169,15 @@ export function addDaemonSet(builder: SampleBuilder, options: Omit<WorkloadOptio
     spec,
   })
   const hash = addRevisions(builder, base, workload)
-  const total = nodeNames.length
+  const nodeCount = nodeNames.length
   const status = {
-    currentNumberScheduled: total,
+    currentNumberScheduled: nodeCount,
     numberMisscheduled: 0,
-    desiredNumberScheduled: total,
-    numberReady: total,
+    desiredNumberScheduled: nodeCount,
+    numberReady: nodeCount,
     observedGeneration: tags.length,
-    updatedNumberScheduled: total,
-    numberAvailable: total,
+    updatedNumberScheduled: nodeCount,
+    numberAvailable: nodeCount,
   }
   builder.apply({ ...base, status }, { manager: options.manager, controller: 'kube-controller-manager' })
   for (const [index, node] of nodeNames.entries()) {

@@ -3,11 +3,11 @@ import { days, makeObject, requirement } from './objects.ts'
 
 type Content = Readonly<Record<string, unknown>>
 
-const writes = ['CREATE', 'UPDATE']
+const writeOperations = ['CREATE', 'UPDATE']
 export const podRule = {
   apiGroups: [''],
   apiVersions: ['v1'],
-  operations: writes,
+  operations: writeOperations,
   resources: ['pods'],
   scope: '*',
 }
@@ -19,15 +19,18 @@ export function matchConstraints(...resourceRules: readonly object[]): object {
 
 interface PolicyOptions {
   readonly name: string
-  readonly age: number
+  readonly ageDays: number
   readonly generation?: number
   readonly spec: Content
   /** Overrides `typeChecking` and `observedGeneration`. */
   readonly status?: Content
 }
 
-function addPolicy(builder: SampleBuilder, { name, age, generation = 1, spec, status }: PolicyOptions): void {
-  const created = builder.ago(age * days)
+function addPolicy(
+  builder: SampleBuilder,
+  { name, ageDays, generation = 1, spec, status }: PolicyOptions,
+): void {
+  const created = builder.ago(ageDays * days)
   const object = makeObject('ValidatingAdmissionPolicy', '', name, created, {
     labels: { team: 'platform' },
     generation,
@@ -37,8 +40,8 @@ function addPolicy(builder: SampleBuilder, { name, age, generation = 1, spec, st
   builder.apply(object, { manager: 'kubectl-client-side-apply', controller: 'kube-controller-manager' })
 }
 
-function addBinding(builder: SampleBuilder, name: string, age: number, spec: Content): void {
-  const created = builder.ago(age * days)
+function addBinding(builder: SampleBuilder, name: string, ageDays: number, spec: Content): void {
+  const created = builder.ago(ageDays * days)
   const object = makeObject('ValidatingAdmissionPolicyBinding', '', name, created, {
     labels: { team: 'platform' },
     generation: 1,
@@ -69,7 +72,7 @@ export function addValidatingPolicies(builder: SampleBuilder): void {
 function addReplicaLimits(builder: SampleBuilder): void {
   addPolicy(builder, {
     name: 'replica-limits',
-    age: 95,
+    ageDays: 95,
     generation: 4,
     spec: {
       paramKind: { apiVersion: 'policy.lanternfish.example/v1', kind: 'ReplicaLimit' },
@@ -115,7 +118,7 @@ function addReplicaLimits(builder: SampleBuilder): void {
 function addTeamLabelPolicy(builder: SampleBuilder): void {
   addPolicy(builder, {
     name: 'workloads-name-their-team',
-    age: 180,
+    ageDays: 180,
     spec: {
       failurePolicy: 'Ignore',
       matchConstraints: {
@@ -156,7 +159,7 @@ function addResourceChecks(builder: SampleBuilder): void {
   const replicaWarning = `${prefix}${undefinedFieldError('replica', replicasExpression, 12)}`
   addPolicy(builder, {
     name: 'resource-hygiene',
-    age: 25,
+    ageDays: 25,
     generation: 2,
     spec: {
       matchConstraints: matchConstraints(deploymentRule),
@@ -194,7 +197,7 @@ function addLatestTagPolicy(builder: SampleBuilder): void {
   const warning = `/v1, Kind=Pod: ${undefinedFieldError('container', invalidExpression, 12)}`
   addPolicy(builder, {
     name: 'no-latest-tag',
-    age: 48,
+    ageDays: 48,
     generation: 3,
     spec: {
       matchConstraints: matchConstraints(podRule),
@@ -219,7 +222,7 @@ function addRegistryPolicy(builder: SampleBuilder): void {
   const warning = `apps/v1, Kind=Deployment: ${undefinedFieldError('container', invalidExpression, 26)}`
   addPolicy(builder, {
     name: 'images-from-our-registry',
-    age: 31,
+    ageDays: 31,
     spec: {
       failurePolicy: 'Ignore',
       matchConstraints: matchConstraints(deploymentRule),
@@ -241,7 +244,7 @@ function addRegistryPolicy(builder: SampleBuilder): void {
 function addDeployWindow(builder: SampleBuilder): void {
   addPolicy(builder, {
     name: 'deploy-window',
-    age: 70,
+    ageDays: 70,
     spec: {
       paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
       matchConstraints: matchConstraints({ ...deploymentRule, operations: ['UPDATE'] }),
@@ -275,7 +278,7 @@ function addIngressHosts(builder: SampleBuilder): void {
   addHostsConfig('ingress-hosts-internal', '.example')
   addPolicy(builder, {
     name: 'ingress-hosts',
-    age: 33,
+    ageDays: 33,
     spec: {
       paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
       matchConstraints: matchConstraints({
@@ -305,7 +308,7 @@ function addIngressHosts(builder: SampleBuilder): void {
 function addUnboundAndDangling(builder: SampleBuilder): void {
   addPolicy(builder, {
     name: 'no-host-network',
-    age: 12,
+    ageDays: 12,
     spec: {
       matchConstraints: matchConstraints(podRule),
       validations: [

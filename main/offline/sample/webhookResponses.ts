@@ -7,16 +7,16 @@ import { engineMessages } from './enginePolicies.ts'
 /** Simulated responses for the sample cluster's webhooks, which have no real backends. */
 
 const allowed = { type: 'answered', allowed: true } as const
-const simulated = (message: string): readonly string[] => [`simulated: ${message}`]
+const simulatedWarning = (message: string): readonly string[] => [`simulated: ${message}`]
 
 const forbidden = (message: string): ReturnType<WebhookScript> => ({
   type: 'answered',
   allowed: false,
   status: { code: 403, reason: 'Forbidden', message },
-  warnings: simulated(message),
+  warnings: simulatedWarning(message),
 })
 
-const template = ['spec', 'template', 'spec'] as const
+const podSpecPath = ['spec', 'template', 'spec'] as const
 const containersOf = (object: unknown, ...path: readonly string[]): readonly unknown[] =>
   ['containers', 'initContainers', 'ephemeralContainers'].flatMap(field => listAt(object, ...path, field))
 
@@ -38,7 +38,7 @@ const injectProxy: WebhookScript = ({ object }) => {
   return {
     ...allowed,
     patch: [{ op: 'add', path: '/spec/containers/-', value: proxy }],
-    warnings: simulated('the sidecar injector adds the container proxy'),
+    warnings: simulatedWarning('the sidecar injector adds the container proxy'),
     auditAnnotations: { simulated: 'true' },
   }
 }
@@ -57,13 +57,13 @@ const annotateTemplate: WebhookScript = ({ object }) => {
         value: { ...annotations, [annotation]: '1.31.2' },
       },
     ],
-    warnings: simulated('the sidecar injector annotates the template'),
+    warnings: simulatedWarning('the sidecar injector annotates the template'),
     auditAnnotations: { simulated: 'true' },
   }
 }
 
 /** Denies images from unapproved registries. */
-const guardImages: WebhookScript = ({ object }) => {
+const validateImages: WebhookScript = ({ object }) => {
   const disallowed = containersOf(object, 'spec').find(
     container => !/^(registry\.lanternfish\.example|registry\.k8s\.io)\//.test(text(at(container, 'image'))),
   )
@@ -73,13 +73,13 @@ const guardImages: WebhookScript = ({ object }) => {
 }
 
 /** Denies Pod templates that use the `latest` tag. */
-const guardWorkloads: WebhookScript = ({ object }) => {
-  const path = at(object, 'kind') === 'CronJob' ? ['spec', 'jobTemplate', ...template] : template
-  const latest = containersOf(object, ...path).find(container =>
+const validateWorkloads: WebhookScript = ({ object }) => {
+  const path = at(object, 'kind') === 'CronJob' ? ['spec', 'jobTemplate', ...podSpecPath] : podSpecPath
+  const offender = containersOf(object, ...path).find(container =>
     text(at(container, 'image')).endsWith(':latest'),
   )
-  if (latest === undefined) return allowed
-  const message = `container ${text(at(latest, 'name'))}: the latest tag is not allowed`
+  if (offender === undefined) return allowed
+  const message = `container ${text(at(offender, 'name'))}: the latest tag is not allowed`
   return forbidden(message)
 }
 
@@ -107,7 +107,7 @@ const requireDataClass: WebhookScript = ({ object }) => {
 const checkConstraints: WebhookScript = ({ object }) => {
   if (at(object, 'metadata', 'annotations', 'expires') === undefined)
     return denied(403, `[labs-expiry] ${engineMessages.expires}`)
-  const warnings = listAt(object, ...template, 'containers')
+  const warnings = listAt(object, ...podSpecPath, 'containers')
     .map(container => text(at(container, 'image')))
     .filter(image => !image.startsWith(`${registry}/`))
     .map(image => `[labs-registry] ${engineMessages.registry(image)}`)
@@ -118,8 +118,8 @@ const checkConstraints: WebhookScript = ({ object }) => {
 export const sampleWebhooks: ReadonlyMap<string, WebhookScript> = new Map([
   ['proxy.sidecar.lanternfish.example', injectProxy],
   ['defaults.sidecar.lanternfish.example', annotateTemplate],
-  ['images.guard.lanternfish.example', guardImages],
-  ['workloads.guard.lanternfish.example', guardWorkloads],
+  ['images.guard.lanternfish.example', validateImages],
+  ['workloads.guard.lanternfish.example', validateWorkloads],
   ['vpol.validate.kyverno.svc-fail', requireOwner],
   ['validate.kyverno.svc-fail', requireDataClass],
   ['validation.gatekeeper.sh', checkConstraints],

@@ -48,7 +48,7 @@ export const rule = (
   ...overrides,
 })
 
-const writes = ['CREATE', 'UPDATE']
+const writeOperations = ['CREATE', 'UPDATE']
 const nonSystemSelector = requirement('kubernetes.io/metadata.name', 'NotIn', ['kube-system', 'platform'])
 
 /** Adds healthy webhooks and one example of each common misconfiguration. */
@@ -56,18 +56,18 @@ export function addWebhooks(builder: SampleBuilder): void {
   const add = (
     phase: 'Validating' | 'Mutating',
     name: string,
-    age: number,
+    ageDays: number,
     webhooks: readonly Webhook[],
     fields: ObjectFields = {},
   ): void => {
-    const created = builder.ago(age * days)
+    const created = builder.ago(ageDays * days)
     const object = makeObject(`${phase}WebhookConfiguration`, '', name, created, {
       labels: { team: 'platform' },
       generation: 3,
       ...fields,
       webhooks,
     })
-    builder.add(withFieldManagers(object, webhooks, created, builder.ago(Math.min(age, 20) * days)))
+    builder.add(withFieldManagers(object, webhooks, created, builder.ago(Math.min(ageDays, 20) * days)))
   }
   add('Validating', 'policy-guard', 260, makePolicyGuardWebhooks(builder))
   add('Validating', 'image-signatures', 40, makeSignatureWebhooks(builder))
@@ -132,7 +132,7 @@ function makePolicyGuardWebhooks(builder: SampleBuilder): readonly Webhook[] {
     makeWebhook(
       'images.guard',
       makeClientConfig('platform', 'policy-guard', '/validate/images', bundle),
-      [rule([''], ['pods', 'pods/ephemeralcontainers'], writes, { scope: 'Namespaced' })],
+      [rule([''], ['pods', 'pods/ephemeralcontainers'], writeOperations, { scope: 'Namespaced' })],
       {
         namespaceSelector: nonSystemSelector,
         objectSelector: optOut,
@@ -151,8 +151,8 @@ function makePolicyGuardWebhooks(builder: SampleBuilder): readonly Webhook[] {
       'workloads.guard',
       makeClientConfig('platform', 'policy-guard', '/validate/workloads', bundle),
       [
-        rule(['apps'], ['deployments', 'statefulsets', 'daemonsets'], writes),
-        rule(['batch'], ['jobs', 'cronjobs'], writes),
+        rule(['apps'], ['deployments', 'statefulsets', 'daemonsets'], writeOperations),
+        rule(['batch'], ['jobs', 'cronjobs'], writeOperations),
       ],
       {
         namespaceSelector: requirement('team', 'In', ['shop', 'payments']),
@@ -227,7 +227,7 @@ function makeCertManagerWebhooks(builder: SampleBuilder, path: string): readonly
           `/${path}`,
           caBundle(builder, 'certManager'),
         ),
-        [rule(['cert-manager.io', 'acme.cert-manager.io'], ['*/*'], writes)],
+        [rule(['cert-manager.io', 'acme.cert-manager.io'], ['*/*'], writeOperations)],
         {
           timeoutSeconds: 30,
           namespaceSelector: requirement('cert-manager.io/disable-validation', 'NotIn', ['true']),
@@ -259,7 +259,7 @@ function makeSidecarWebhooks(builder: SampleBuilder): readonly Webhook[] {
     makeWebhook(
       'defaults.sidecar',
       makeClientConfig('platform', 'sidecar-injector', '/defaults', bundle),
-      [rule(['apps'], ['deployments'], writes)],
+      [rule(['apps'], ['deployments'], writeOperations)],
       {
         namespaceSelector: { matchLabels: { environment: 'production' } },
         failurePolicy: 'Ignore',

@@ -43,8 +43,8 @@ export function addDeployment(builder: SampleBuilder, workload: WorkloadOptions)
     const replicaSet = makeReplicaSet(builder, deployment, workload, index, isCurrent)
     builder.add(replicaSet)
     if (!isCurrent) continue
-    for (let pod = 0; pod < workload.replicas; pod++)
-      builder.add(makeReplica(builder, replicaSet, workload, pod))
+    for (let podIndex = 0; podIndex < workload.replicas; podIndex++)
+      builder.add(makeReplica(builder, replicaSet, workload, podIndex))
   }
   return deployment
 }
@@ -78,7 +78,7 @@ export function makePodTemplate(workload: WorkloadOptions, tag?: string): object
 export function makeDeployment(builder: SampleBuilder, workload: WorkloadOptions): KubeObject {
   const { namespace, name, replicas, tags, age } = workload
   const created = builder.ago(age)
-  const updated = getRolloutTime(builder, workload, tags.length - 1)
+  const updatedAt = getRolloutTime(builder, workload, tags.length - 1)
   const annotations = { 'deployment.kubernetes.io/revision': String(tags.length) }
   const spec = {
     replicas,
@@ -95,18 +95,18 @@ export function makeDeployment(builder: SampleBuilder, workload: WorkloadOptions
     generation: tags.length + 1,
     spec,
   })
-  const status = makeDeploymentStatus(object, replicas, countReadyReplicas(workload), created, updated)
+  const status = makeDeploymentStatus(object, replicas, countReadyReplicas(workload), created, updatedAt)
   return withManagers({ ...object, status }, [
     {
       manager: workload.manager ?? 'argocd-controller',
       operation: workload.manager === undefined ? 'Apply' : 'Update',
-      time: updated,
+      time: updatedAt,
       fields: { metadata: { labels }, spec },
     },
     {
       manager: 'kube-controller-manager',
       subresource: 'status',
-      time: updated + 20_000,
+      time: updatedAt + 20_000,
       fields: { metadata: { annotations }, status },
     },
   ])
@@ -115,17 +115,17 @@ export function makeDeployment(builder: SampleBuilder, workload: WorkloadOptions
 export function makeDeploymentStatus(
   object: KubeObject,
   replicas: number,
-  ready: number,
+  readyCount: number,
   created: number,
-  updated: number,
+  updatedAt: number,
 ): object {
-  const isAvailable = ready >= Math.ceil(replicas * 0.75)
-  const isComplete = ready === replicas
+  const isAvailable = readyCount >= Math.ceil(replicas * 0.75)
+  const isComplete = readyCount === replicas
   const condition = (type: string, isTrue: boolean, reason: string, message: string): object => ({
     type,
     status: isTrue ? 'True' : 'False',
-    lastUpdateTime: toTimestamp(updated + 20_000),
-    lastTransitionTime: toTimestamp(type === 'Progressing' ? created : updated + 20_000),
+    lastUpdateTime: toTimestamp(updatedAt + 20_000),
+    lastTransitionTime: toTimestamp(type === 'Progressing' ? created : updatedAt + 20_000),
     reason,
     message,
   })
@@ -133,8 +133,8 @@ export function makeDeploymentStatus(
     observedGeneration: object.metadata.generation ?? 1,
     replicas,
     updatedReplicas: replicas,
-    ...(ready === 0 ? {} : { readyReplicas: ready, availableReplicas: ready }),
-    ...(ready === replicas ? {} : { unavailableReplicas: replicas - ready }),
+    ...(readyCount === 0 ? {} : { readyReplicas: readyCount, availableReplicas: readyCount }),
+    ...(readyCount === replicas ? {} : { unavailableReplicas: replicas - readyCount }),
     conditions: [
       condition(
         'Available',
@@ -168,22 +168,22 @@ export function makeReplicaSet(
   const hash = templateHash(namespace, name, tag)
   const labels = { ...appLabels(workload), 'pod-template-hash': hash }
   const created = getRolloutTime(builder, workload, index)
-  const desired = isCurrent ? replicas : 0
-  const ready = isCurrent ? countReadyReplicas(workload) : 0
+  const desiredCount = isCurrent ? replicas : 0
+  const readyCount = isCurrent ? countReadyReplicas(workload) : 0
   const annotations = {
     'deployment.kubernetes.io/desired-replicas': String(replicas),
     'deployment.kubernetes.io/max-replicas': String(replicas + Math.ceil(replicas / 4)),
     'deployment.kubernetes.io/revision': String(index + 1),
   }
   const spec = {
-    replicas: desired,
+    replicas: desiredCount,
     selector: { matchLabels: { ...selectorOf(workload), 'pod-template-hash': hash } },
     template: { metadata: { labels }, spec: makePodSpec(makeContainer(workload, tag), workload.spec) },
   }
   const status = {
-    replicas: desired,
-    ...(desired === 0 ? {} : { fullyLabeledReplicas: desired }),
-    ...(ready === 0 ? {} : { readyReplicas: ready, availableReplicas: ready }),
+    replicas: desiredCount,
+    ...(desiredCount === 0 ? {} : { fullyLabeledReplicas: desiredCount }),
+    ...(readyCount === 0 ? {} : { readyReplicas: readyCount, availableReplicas: readyCount }),
     observedGeneration: isCurrent ? 1 : 2,
   }
   const object = makeObject('ReplicaSet', namespace, `${name}-${hash}`, created, {

@@ -12,7 +12,7 @@ import { startBench } from '#test/bench/changingCluster.ts'
 import { getJson, openWatch, sendRequest } from '#test/support/simulator/client.ts'
 import { startSample } from './start.ts'
 
-const here = dirname(fileURLToPath(import.meta.url))
+const testDir = dirname(fileURLToPath(import.meta.url))
 /** Windows uses named pipes, which have no folder. */
 const hasSocketFolder = process.platform !== 'win32'
 let folder: string
@@ -74,7 +74,7 @@ it('finds its worker and schemas when bundled', async () => {
   const entry = join(folder, 'entry.ts')
   await writeFile(
     entry,
-    `import { startSample } from ${JSON.stringify(join(here, 'start.ts'))}
+    `import { startSample } from ${JSON.stringify(join(testDir, 'start.ts'))}
      const sample = await startSample({ folder: ${JSON.stringify(folder)}, isStatic: true })
      console.log(sample.socketPath)
      if (process.argv[2] === 'stop') await sample.stop()`,
@@ -84,7 +84,7 @@ it('finds its worker and schemas when bundled', async () => {
     platform: 'node',
     format: 'esm',
     splitting: true,
-    entryPoints: { entry, 'snapshot-worker': join(here, 'worker.ts') },
+    entryPoints: { entry, 'snapshot-worker': join(testDir, 'worker.ts') },
     outdir: join(folder, 'out'),
     logLevel: 'error',
     // Matches the production build. Some CommonJS packages require() Node built-ins.
@@ -92,7 +92,7 @@ it('finds its worker and schemas when bundled', async () => {
       js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
     },
   })
-  await cp(join(here, '../simulator/schemas'), join(folder, 'out/schemas'), { recursive: true })
+  await cp(join(testDir, '../simulator/schemas'), join(folder, 'out/schemas'), { recursive: true })
   for (const exitMode of ['stop', 'exit without stopping']) {
     const { stdout } = await promisify(execFile)(process.execPath, [join(folder, 'out/entry.js'), exitMode])
     expect(stdout.trim()).toMatch(hasSocketFolder ? /api\.sock$/ : /\\pipe\\gatehouse-/)
@@ -103,7 +103,7 @@ it('finds its worker and schemas when bundled', async () => {
 it('the benchmark server changes Pods and exits when stdin closes', async () => {
   const child = spawn(
     process.execPath,
-    [join(here, '../../../test/bench/changingCluster.ts'), '--pods', '200', '--churn', '500'],
+    [join(testDir, '../../../test/bench/changingCluster.ts'), '--pods', '200', '--churn', '500'],
     {
       stdio: ['pipe', 'pipe', 'inherit'],
     },

@@ -22,8 +22,8 @@ export interface SnapshotWorkerOptions {
 }
 
 export interface SnapshotLoadProgress {
-  readonly files: number
-  readonly objects: number
+  readonly fileCount: number
+  readonly objectCount: number
   readonly bytes: number
   readonly bytesTotal: number | null
 }

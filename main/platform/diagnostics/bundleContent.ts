@@ -26,7 +26,7 @@ export interface BundleContext {
   readonly entry: ContextEntry
   readonly session: SessionState | null
   readonly discovery: Discovery | null
-  readonly figures: ConnectionStats | null
+  readonly connectionStats: ConnectionStats | null
 }
 
 export interface BundleSources {
@@ -80,9 +80,9 @@ export function buildBundleEntries(sources: BundleSources, hideNames: boolean): 
     },
     { name: 'log.jsonl', description: 'Recent log entries', text: readLog(info.logFile, anonymizer) },
   ]
-  const all = [buildReadme(files, hideNames, info), ...files]
+  const entries = [buildReadme(files, hideNames, info), ...files]
   // A final pass over the serialized text catches secrets that field-level redaction missed.
-  return all.map(file => ({ ...file, text: sources.secrets.mask(redactText(file.text)) }))
+  return entries.map(file => ({ ...file, text: sources.secrets.mask(redactText(file.text)) }))
 }
 
 function collectVersions(info: AppInfo): unknown {
@@ -103,7 +103,7 @@ function collectVersions(info: AppInfo): unknown {
   }
 }
 
-function summarizeContext({ entry, session, discovery, figures: connectionStats }: BundleContext): unknown {
+function summarizeContext({ entry, session, discovery, connectionStats }: BundleContext): unknown {
   const { id, name, source, origin, cluster, server, user, signIn, namespace, isReadOnly, problem } = entry
   return {
     id,
@@ -125,16 +125,16 @@ function summarizeContext({ entry, session, discovery, figures: connectionStats 
 }
 
 function summarizeDiscovery({ resources, failures, readAt }: Discovery): unknown {
-  const kinds = new Map<string, number>()
+  const kindCounts = new Map<string, number>()
   for (const { group, version } of resources) {
     // Custom API group names can identify products and companies.
     const key = !isCustom(group) ? `${group === '' ? '' : `${group} `}${version}` : 'custom API groups'
-    kinds.set(key, (kinds.get(key) ?? 0) + 1)
+    kindCounts.set(key, (kindCounts.get(key) ?? 0) + 1)
   }
   return {
     readAt,
     kinds: resources.length,
-    byGroup: [...kinds].map(([group, count]) => `${group}: ${count}`),
+    byGroup: [...kindCounts].map(([group, count]) => `${group}: ${count}`),
     failures: failures.map(({ error }) => ({ kind: error.kind, status: error.status })),
   }
 }
@@ -171,8 +171,8 @@ function readLog(file: string, anonymizer: Anonymizer | null): string {
 function sanitizeLine(line: string, anonymizer: Anonymizer | null): string {
   try {
     const { level, time, ...rest } = JSON.parse(line) as Readonly<Record<string, unknown>>
-    const safe = redact(rest)
-    return JSON.stringify({ level, time, ...((anonymizer?.anonymizeJson(safe) ?? safe) as object) })
+    const redacted = redact(rest)
+    return JSON.stringify({ level, time, ...((anonymizer?.anonymizeJson(redacted) ?? redacted) as object) })
   } catch {
     return JSON.stringify({ msg: '[omitted a line that is not JSON]' })
   }
@@ -234,7 +234,7 @@ function collectStrings(value: unknown): readonly string[] {
 }
 
 function buildReadme(files: readonly BundleEntry[], hideNames: boolean, info: AppInfo): BundleEntry {
-  const names = hideNames
+  const namesNote = hideNames
     ? 'Names of contexts, clusters, users, servers, files, namespaces and objects are replaced with placeholders. The same name always has the same placeholder.'
     : 'This bundle includes the real names of contexts, clusters, users, servers, files, namespaces and objects.'
   const text = [
@@ -242,7 +242,7 @@ function buildReadme(files: readonly BundleEntry[], hideNames: boolean, info: Ap
     '',
     'This bundle was created on your computer. Gatehouse does not upload it.',
     'This bundle contains no credentials, kubeconfig contents or cluster objects.',
-    names,
+    namesNote,
     '',
     ...files.map(({ name, description }) => `${name}: ${description}.`),
     '',

@@ -47,13 +47,13 @@ export function createDiagnostics(options: {
     const { info, connectionStats } = providers
     const processMonitor = new ProcessMonitor(providers.openWatches)
     const collect = (hideNames: boolean) => {
-      const open = new Set(connectionStats().map(({ context }) => context))
+      const openContexts = new Set(connectionStats().map(({ context }) => context))
       const sources = {
         info,
         settings: providers.settings(),
         contexts: providers.contexts(),
         files: providers.files(),
-        timings: recorder.contexts.map(context => recorder.getTimings(context, open.has(context))),
+        timings: recorder.contexts.map(context => recorder.getTimings(context, openContexts.has(context))),
         process: processMonitor.read(),
         secrets,
       }
@@ -65,7 +65,7 @@ export function createDiagnostics(options: {
       clock,
       info,
       connectionStats,
-      memory: logBuffer,
+      logBuffer,
       recorder,
       processMonitor,
       bundles,

@@ -9,7 +9,7 @@ import { createLog } from './log.ts'
 import { redact, redactText } from './redact.ts'
 import { createRotatingFile } from './rotation.ts'
 
-const key = generateKeyPairSync('ec', {
+const privateKey = generateKeyPairSync('ec', {
   namedCurve: 'P-256',
   publicKeyEncoding: { type: 'spki', format: 'pem' },
   privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
@@ -76,8 +76,15 @@ const cases: readonly (readonly [string, string, Record<string, unknown>?])[] = 
   ['a URL password with a slash', `https://user:p/${secretValue}@host/x`],
   ['a custom auth header in text', `X-Auth-Token: ${secretValue.slice(0, 8)} ${secretValue}`],
   ['custom auth header fields', 'x', { headers: { 'X-Auth-Token': secretValue, 'x-api-key': secretValue } }],
-  ['environment variables in text', `DB_PASS=${secretValue} PGPASSWORD='a ${secretValue}' DB_PWD="${secretValue}"`],
-  ['environment variable fields', 'x', { env: { DB_PASS: secretValue, DB_PASSWORD: secretValue, webhookToken: secretValue } }],
+  [
+    'environment variables in text',
+    `DB_PASS=${secretValue} PGPASSWORD='a ${secretValue}' DB_PWD="${secretValue}"`,
+  ],
+  [
+    'environment variable fields',
+    'x',
+    { env: { DB_PASS: secretValue, DB_PASSWORD: secretValue, webhookToken: secretValue } },
+  ],
   ['a Slack token', `xoxb-123456789012-${secretValue}`],
   ['an invalid value in single quotes', `Invalid value: '${secretValue}'`],
   ['kubeconfig fields', 'x', { user: { 'client-key-data': secretValue, clientKeyData: secretValue } }],
@@ -95,14 +102,14 @@ test.each(cases.map(([name, message, fields]) => ({ name, message, fields })))(
 )
 
 test.each([
-  ['PEM', key],
-  ['escaped PEM', JSON.stringify({ a: key })],
-  ['base64 of PEM', Buffer.from(key).toString('base64')],
+  ['PEM', privateKey],
+  ['escaped PEM', JSON.stringify({ a: privateKey })],
+  ['base64 of PEM', Buffer.from(privateKey).toString('base64')],
   ['JWT', `found ${jwt} here`],
 ])('redacts a private key or token in the format: %s', (_name, text) => {
   const result = redactText(text)
   expect(result).toContain('[redacted]')
-  expect(result).not.toContain(key.split('\n')[1])
+  expect(result).not.toContain(privateKey.split('\n')[1])
   expect(result).not.toContain(jwt)
 })
 
@@ -213,21 +220,21 @@ test('appends to an existing log after reopening', () => {
 })
 
 /** A path under a regular file cannot be created on any platform. */
-const unwritable = path.join(import.meta.filename, 'gatehouse.log')
+const unwritablePath = path.join(import.meta.filename, 'gatehouse.log')
 
 test('ignores write errors', () => {
-  const log = createLog(unwritable)
+  const log = createLog(unwritablePath)
   log.info('x')
   log.close()
-  expect(existsSync(unwritable)).toBe(false)
+  expect(existsSync(unwritablePath)).toBe(false)
 })
 
 test('emits connection statistics only when they change', async () => {
   let watches = 1
-  let notified = 0
+  let notifyCount = 0
   const info = { version: '0', host: 'serve', node: '', platform: '', settingsFile: '', logFile: '' } as const
   const connectionStats = () => [{ context: 'a', watches, requestsInFlight: 0, medianMs: null }]
-  const diagnostics = createDiagnostics({ logFile: unwritable, clock: systemClock, env: {} })
+  const diagnostics = createDiagnostics({ logFile: unwritablePath, clock: systemClock, env: {} })
   const handlers = diagnostics.handlers({
     info,
     connectionStats,
@@ -236,11 +243,11 @@ test('emits connection statistics only when they change', async () => {
     contexts: () => [],
     files: () => [],
   })
-  const state = handlers['diagnostics.connectionStats']({}, () => notified++)
-  await expect.poll(() => notified).toBe(1)
+  const state = handlers['diagnostics.connectionStats']({}, () => notifyCount++)
+  await expect.poll(() => notifyCount).toBe(1)
   expect(state.take()).toEqual(connectionStats())
   expect(state.take()).toBeUndefined()
   watches = 2
-  await expect.poll(() => notified).toBe(2)
+  await expect.poll(() => notifyCount).toBe(2)
   state.close()
 })

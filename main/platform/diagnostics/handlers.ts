@@ -4,8 +4,8 @@ import type {
   ConnectionStats,
   HandlersOf,
   LogFrame,
-  OpenState,
   ProcessStats,
+  StreamSource,
   Timings,
 } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -21,7 +21,7 @@ interface DiagnosticsSources {
   readonly clock: Clock
   readonly info: AppInfo
   readonly connectionStats: () => readonly ConnectionStats[]
-  readonly memory: LogBuffer
+  readonly logBuffer: LogBuffer
   readonly recorder: Recorder
   readonly processMonitor: ProcessMonitor
   readonly bundles: SupportBundles
@@ -58,17 +58,17 @@ export function createDiagnosticsHandlers(sources: DiagnosticsSources): Handlers
 function openStatsStream(
   { clock, connectionStats }: DiagnosticsSources,
   notify: () => void,
-): OpenState<unknown, readonly ConnectionStats[]> {
-  let last = ''
-  const ticker = everySecond(clock, () => {
-    if (JSON.stringify(connectionStats()) !== last) notify()
+): StreamSource<unknown, readonly ConnectionStats[]> {
+  let lastSentJson = ''
+  const ticker = runEverySecond(clock, () => {
+    if (JSON.stringify(connectionStats()) !== lastSentJson) notify()
   })
   return {
     take: () => {
       const current = connectionStats()
       const text = JSON.stringify(current)
-      if (text === last) return undefined
-      last = text
+      if (text === lastSentJson) return undefined
+      lastSentJson = text
       return current
     },
     update: () => undefined,
@@ -77,24 +77,24 @@ function openStatsStream(
 }
 
 function openLogStream(
-  { clock, memory }: DiagnosticsSources,
+  { clock, logBuffer }: DiagnosticsSources,
   notify: () => void,
-): OpenState<unknown, LogFrame> {
+): StreamSource<unknown, LogFrame> {
   let lastSentId: number | null = null
   let timer: Timer | null = clock.after(0, flush)
   function flush(): void {
     timer = null
     notify()
   }
-  const unsubscribe = memory.subscribe(() => {
+  const unsubscribe = logBuffer.subscribe(() => {
     timer ??= clock.after(logBatchMs, flush)
   })
   return {
     take: () => {
-      const { last, ...frame } = memory.since(lastSentId ?? 0)
+      const { lastId, ...frame } = logBuffer.since(lastSentId ?? 0)
       // Always send the first frame, even if the log is empty.
       if (lastSentId !== null && frame.lines.length === 0) return undefined
-      lastSentId = last
+      lastSentId = lastId
       return frame
     },
     update: () => undefined,
@@ -109,11 +109,11 @@ function openTimingsStream(
   sources: DiagnosticsSources,
   context: ContextId | null,
   notify: () => void,
-): OpenState<unknown, Timings> {
+): StreamSource<unknown, Timings> {
   const { clock, processMonitor } = sources
   let isDue = false
   processMonitor.start()
-  const ticker = everySecond(clock, () => {
+  const ticker = runEverySecond(clock, () => {
     isDue = true
     notify()
   })
@@ -136,18 +136,24 @@ function getTimings(
   context: ContextId | null,
   process: ProcessStats,
 ): Timings {
-  const open = new Set(connectionStats().map(item => item.context))
+  const openContexts = new Set(connectionStats().map(item => item.context))
   const { contexts } = recorder
   return {
     process,
-    contexts: contexts.map(item => ({ context: item, isOpen: open.has(item), ...recorder.getTotals(item) })),
+    contexts: contexts.map(item => ({
+      context: item,
+      isOpen: openContexts.has(item),
+      ...recorder.getTotals(item),
+    })),
     detail:
-      context !== null && contexts.includes(context) ? recorder.getTimings(context, open.has(context)) : null,
+      context !== null && contexts.includes(context)
+        ? recorder.getTimings(context, openContexts.has(context))
+        : null,
   }
 }
 
 /** Runs immediately and then every second until canceled. */
-function everySecond(clock: Clock, run: () => void): Timer {
+function runEverySecond(clock: Clock, run: () => void): Timer {
   let timer: Timer
   const tick = (): void => {
     timer = clock.after(pollIntervalMs, tick)

@@ -17,7 +17,7 @@ export class KnownSecrets {
   readonly #variantsBySecret = new Map<string, readonly Variant[]>()
   /** Longest variants first. The index allows a single pass over the text. */
   readonly #variantsByPrefix = new Map<string, Variant[]>()
-  #count = 0
+  #variantCount = 0
 
   get size(): number {
     return this.#variantsBySecret.size
@@ -31,7 +31,7 @@ export class KnownSecrets {
       this.#variantsBySecret.set(value, existing ?? this.#index(buildVariants(value)))
     }
     for (const oldest of this.#variantsBySecret.keys()) {
-      if (this.#count <= maxVariants || this.#variantsBySecret.size === 1) break
+      if (this.#variantCount <= maxVariants || this.#variantsBySecret.size === 1) break
       this.#evict(oldest)
     }
   }
@@ -54,7 +54,7 @@ export class KnownSecrets {
   }
 
   #index(variants: readonly Variant[]): readonly Variant[] {
-    this.#count += variants.length
+    this.#variantCount += variants.length
     for (const variant of variants) {
       const bucket = this.#variantsByPrefix.get(prefixAt(variant.text, 0)) ?? []
       const index = bucket.findIndex(({ text }) => text.length < variant.text.length)
@@ -67,7 +67,7 @@ export class KnownSecrets {
   #evict(value: string): void {
     const variants = this.#variantsBySecret.get(value) ?? []
     this.#variantsBySecret.delete(value)
-    this.#count -= variants.length
+    this.#variantCount -= variants.length
     for (const variant of variants) {
       const bucket =
         this.#variantsByPrefix.get(prefixAt(variant.text, 0))?.filter(candidate => candidate !== variant) ??
@@ -123,12 +123,12 @@ function edgeFragments(value: string): readonly string[] {
 }
 
 function escapedVariants(text: string): readonly string[] {
-  const json = (inner: string): string => JSON.stringify(inner).slice(1, -1)
+  const escapeJson = (inner: string): string => JSON.stringify(inner).slice(1, -1)
   const uri = encodeURIComponent(text.toWellFormed())
   return [
     text,
-    json(text),
-    json(json(text)),
+    escapeJson(text),
+    escapeJson(escapeJson(text)),
     uri,
     uri.replaceAll('%20', '+'),
     uri.replace(/%[0-9A-F]{2}/g, code => code.toLowerCase()),

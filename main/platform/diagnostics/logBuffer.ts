@@ -26,15 +26,15 @@ export class LogBuffer implements LineSink {
   }
 
   /** Returns up to `capacity` of the latest lines after `id`. Pass 0 for all buffered lines. */
-  since(id: number): LogFrame & { readonly last: number } {
-    const first = Math.max(1, this.#nextId - Math.min(this.#lines.length, capacity))
-    const from = Math.max(id + 1, first)
-    const lines = this.#lines.slice(this.#lines.length - (this.#nextId - from))
+  since(id: number): LogFrame & { readonly lastId: number } {
+    const oldestId = Math.max(1, this.#nextId - Math.min(this.#lines.length, capacity))
+    const startId = Math.max(id + 1, oldestId)
+    const lines = this.#lines.slice(this.#lines.length - (this.#nextId - startId))
     return {
-      lines: this.#nextId === from ? [] : lines.map((line, index) => parseLogLine(from + index, line)),
-      missed: id === 0 ? 0 : Math.max(0, first - id - 1),
+      lines: this.#nextId === startId ? [] : lines.map((line, index) => parseLogLine(startId + index, line)),
+      missedCount: id === 0 ? 0 : Math.max(0, oldestId - id - 1),
       capacity,
-      last: this.#nextId - 1,
+      lastId: this.#nextId - 1,
     }
   }
 }

@@ -15,13 +15,13 @@ it.each([
   ['bundle.tar.gz', 'bundle-2.tar.gz'],
   ['audit.csv', 'audit-2.csv'],
   ['password', 'password-2'],
-])('does not overwrite an existing %s', async (name, second) => {
+])('does not overwrite an existing %s', async (name, numberedName) => {
   const file = { folder: path.join(folder, 'new'), name, description: 'The file' }
-  const first = await writeNewFile({ ...file, content: 'one' })
+  const firstPath = await writeNewFile({ ...file, content: 'one' })
   await writeNewFile({ ...file, content: 'two' })
-  expect((await readdir(path.join(folder, 'new'))).sort()).toEqual([name, second].sort())
-  expect(await readFile(first, 'utf8')).toBe('one')
-  if (process.platform !== 'win32') expect((await stat(first)).mode & 0o777).toBe(0o600)
+  expect((await readdir(path.join(folder, 'new'))).sort()).toEqual([name, numberedName].sort())
+  expect(await readFile(firstPath, 'utf8')).toBe('one')
+  if (process.platform !== 'win32') expect((await stat(firstPath)).mode & 0o777).toBe(0o600)
 })
 
 it('prevents path traversal and requires an absolute folder', async () => {
@@ -31,7 +31,7 @@ it('prevents path traversal and requires an absolute folder', async () => {
     await expect(writeNewFile({ folder, name, content: '', description: 'The file' })).rejects.toThrow(
       /not a valid file name/,
     )
-  await expect(writeNewFile({ folder: 'relative', name: 'x', content: '', description: 'The file' })).rejects.toThrow(
-    /absolute/,
-  )
+  await expect(
+    writeNewFile({ folder: 'relative', name: 'x', content: '', description: 'The file' }),
+  ).rejects.toThrow(/absolute/)
 })

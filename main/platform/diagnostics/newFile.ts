@@ -18,7 +18,7 @@ export interface NewFile {
  * @throws AppError `invalid` if the folder is not absolute, or `badConfig` if it is not writable
  */
 export async function writeNewFile({ folder, name, content, description }: NewFile): Promise<string> {
-  const directory = absoluteFolder(folder)
+  const directory = resolveFolder(folder)
   const file = path.basename(name)
   if (['', '.', '..'].includes(file)) throw appError('invalid', `“${name}” is not a valid file name.`)
   try {
@@ -30,7 +30,7 @@ export async function writeNewFile({ folder, name, content, description }: NewFi
   }
 }
 
-function absoluteFolder(folder: string): string {
+function resolveFolder(folder: string): string {
   const expanded = folder.replace(/^~(?=[/\\]|$)/, homedir())
   if (path.isAbsolute(expanded)) return path.normalize(expanded)
   throw appError('invalid', `“${folder}” is not an absolute path. Start it with / or ~/.`)

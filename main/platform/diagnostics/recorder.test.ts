@@ -62,7 +62,7 @@ test('keeps recent requests, newest first, and all open streams', () => {
   expect(timings.streams).toMatchObject([{ operation: 'watch pods', bytes: 10, totalMs: null }])
   expect(timings.operations).toMatchObject([{ operation: 'get nodes', count: 200, failed: 1, bytes: 20_000 }])
   stream.onEnd('cancelled')
-  expect(recorder.getTotals('a')).toEqual({ total: 501, failed: 1, streams: 0 })
+  expect(recorder.getTotals('a')).toEqual({ total: 501, failed: 1, streamCount: 0 })
 })
 
 test('evicts the least recently used contexts', () => {
@@ -103,13 +103,13 @@ test('returns buffered log lines after an ID and counts dropped ones', () => {
     context: 'c',
     fields: '{"n":1}',
   })
-  expect(buffer.since(first.last).lines).toEqual([])
+  expect(buffer.since(first.lastId).lines).toEqual([])
   write(2)
-  expect(buffer.since(first.last).lines.map(({ id }) => id)).toEqual([4, 5])
+  expect(buffer.since(first.lastId).lines.map(({ id }) => id)).toEqual([4, 5])
   write(5000)
   const later = buffer.since(5)
   expect(later.lines).toHaveLength(2000)
-  expect(later.lines.length + later.missed).toBe(5000)
+  expect(later.lines.length + later.missedCount).toBe(5000)
   expect(later.lines.at(-1)?.id).toBe(5005)
 })
 

@@ -115,10 +115,10 @@ export class Recorder {
   }
 
   /** A cheap summary for the context list. */
-  getTotals(context: ContextId): Record<'total' | 'failed' | 'streams', number> {
+  getTotals(context: ContextId): Record<'total' | 'failed' | 'streamCount', number> {
     const record = this.#contexts.get(context)
-    const streams = [...(record?.inFlight ?? [])].filter(({ isStream }) => isStream).length
-    return { total: record?.total ?? 0, failed: record?.failed ?? 0, streams }
+    const streamCount = [...(record?.inFlight ?? [])].filter(({ isStream }) => isStream).length
+    return { total: record?.total ?? 0, failed: record?.failed ?? 0, streamCount }
   }
 
   getTimings(context: ContextId, isOpen: boolean): ContextTimings {

@@ -83,14 +83,14 @@ function maskSecretText(text: string): string {
   const withoutMaps = text.replace(/((?:data|stringData)\\*["']?\s*:\s*)\{[^{}]*\}/g, '$1{}')
   const lines: string[] = []
   /** Indentation of the key whose nested lines are being dropped. */
-  let column: number | null = null
+  let keyIndent: number | null = null
   for (const line of withoutMaps.split('\n')) {
     const indent = /^[ \t]*/.exec(line)?.[0].length ?? 0
     // Block scalars may have empty lines.
-    if (column !== null && (line.trim() === '' || indent > column)) continue
+    if (keyIndent !== null && (line.trim() === '' || indent > keyIndent)) continue
     const [match, prefix = ''] =
       /^([ \t]*(?:-[ \t]+)*)["']?(?:data|stringData)["']?:[ \t\r]*$/.exec(line) ?? []
-    column = match === undefined ? null : prefix.length
+    keyIndent = match === undefined ? null : prefix.length
     lines.push(match === undefined ? line : `${match.trimEnd()} ${mask}`)
   }
   return lines.join('\n')

@@ -4,9 +4,9 @@ import {
   encode,
   FrameDecoder,
   type Handlers,
-  type OpenState,
   type Reply,
   type Request,
+  type StreamSource,
 } from '#shared/ipc/index.ts'
 import { Connection } from './router.ts'
 
@@ -37,7 +37,7 @@ function start(handlers: Record<string, unknown>) {
 }
 
 function createFakeSource(): {
-  open: (params: unknown, notify: () => void) => OpenState<unknown, unknown>
+  open: (params: unknown, notify: () => void) => StreamSource<unknown, unknown>
   sources: Source[]
 } {
   const sources: Source[] = []

@@ -1,4 +1,4 @@
-import type { OpenState } from '#shared/ipc/index.ts'
+import type { StreamSource } from '#shared/ipc/index.ts'
 
 interface Receiver {
   next(seq: number, revision: number, value: unknown): void
@@ -11,10 +11,10 @@ interface Receiver {
  */
 export class OpenStream {
   readonly name: string
-  readonly handler: (params: unknown, notify: () => void) => OpenState<unknown, unknown>
+  readonly handler: (params: unknown, notify: () => void) => StreamSource<unknown, unknown>
   readonly #params: unknown
   readonly #receiver: Receiver
-  #state: OpenState<unknown, unknown> | null = null
+  #state: StreamSource<unknown, unknown> | null = null
   #seq = 0
   #revision = 0
   #acknowledged = true

@@ -7,7 +7,7 @@ import { Opa, type OpaOptions } from './opa.ts'
 import { findOpa } from './program.ts'
 
 const hasOpa = findOpa('', process.env.PATH ?? '') !== null
-const withOpa = test.runIf(hasOpa || process.env.CI !== undefined)
+const testWithOpa = test.runIf(hasOpa || process.env.CI !== undefined)
 
 async function run(
   body: string,
@@ -35,7 +35,7 @@ async function run(
   return queries.map(({ key }) => results.get(key))
 }
 
-withOpa('evaluates each input of a batch, with libraries and the inventory', async () => {
+testWithOpa('evaluates each input of a batch, with libraries and the inventory', async () => {
   const body = 'import data.lib.a\nviolation[{"msg": a.text}] { input.n > data.inventory.limit }'
   expect(await run(body, [{ n: 2 }, { n: 1 }], { libs: ['package lib.a\ntext := "too many"'] })).toEqual([
     { type: 'violations', messages: ['too many'] },
@@ -43,7 +43,7 @@ withOpa('evaluates each input of a batch, with libraries and the inventory', asy
   ])
 })
 
-withOpa('reports a missing temporary folder', async () => {
+testWithOpa('reports a missing temporary folder', async () => {
   const folder = join(tmpdir(), crypto.randomUUID())
   onTestFinished(() => void vi.unstubAllEnvs())
   vi.stubEnv('TMPDIR', folder).stubEnv('TEMP', folder)
@@ -52,13 +52,13 @@ withOpa('reports a missing temporary folder', async () => {
   ])
 })
 
-withOpa('runs Rego v1', async () => {
+testWithOpa('runs Rego v1', async () => {
   expect(await run('violation contains {"msg": "m"} if true', [{}], { version: 'v1' })).toEqual([
     { type: 'violations', messages: ['m'] },
   ])
 })
 
-withOpa('limits a run-time error to the input that causes it', async () => {
+testWithOpa('limits a run-time error to the input that causes it', async () => {
   const results = await run('x = 1\nx = input.n\nviolation[{"msg": "m"}] { x }', [
     { n: 1 },
     { n: 2 },
@@ -67,20 +67,20 @@ withOpa('limits a run-time error to the input that causes it', async () => {
   expect(results.map(result => result?.type)).toEqual(['violations', 'error', 'violations'])
 })
 
-withOpa('does not pass a template without a violation rule', async () => {
+testWithOpa('does not pass a template without a violation rule', async () => {
   expect(await run('deny[{"msg": "m"}] { true }')).toMatchObject([
     { type: 'unavailable', reason: expect.stringContaining('no violation rule') },
   ])
 })
 
-withOpa('reports a syntax error with its line', async () => {
+testWithOpa('reports a syntax error with its line', async () => {
   expect(await run('violation[ {')).toMatchObject([
     { type: 'error', message: expect.stringContaining('template.rego:2:') },
   ])
 })
 
 // These calls are never evaluated, so the template must be rejected at compile time.
-withOpa.each(['http.send({})', 'net.lookup_ip_addr("")', 'opa.runtime()', 'json.match_schema({}, {})'])(
+testWithOpa.each(['http.send({})', 'net.lookup_ip_addr("")', 'opa.runtime()', 'json.match_schema({}, {})'])(
   'rejects %s',
   async call => {
     expect(await run(`unused { ${call} }\nviolation[{"msg": "m"}] { true }`)).toEqual([
@@ -92,7 +92,7 @@ withOpa.each(['http.send({})', 'net.lookup_ip_addr("")', 'opa.runtime()', 'json.
   },
 )
 
-withOpa('stops a template at the timeout', async () => {
+testWithOpa('stops a template at the timeout', async () => {
   const body = 'violation[{"msg": "m"}] { r := numbers.range(1, 3000); r[_] + r[_] + r[_] < 0 }'
   expect(await run(body, [{}], { timeoutMs: 300 })).toEqual([
     { type: 'unavailable', reason: 'opa did not finish within 0.3 s.' },
@@ -102,11 +102,11 @@ withOpa('stops a template at the timeout', async () => {
 const hugeString = `a := concat("", ["xxxxxxxxxx" | numbers.range(1, 2000)[_]]); count(replace(a, "x", a)) < 0`
 const outOfMemory = [{ type: 'unavailable', reason: expect.stringContaining('memory limit of 100 MB') }]
 
-withOpa('stops a template at the memory limit', async () => {
+testWithOpa('stops a template at the memory limit', async () => {
   expect(await run(`violation[{"msg": "m"}] { ${hugeString} }`)).toEqual(outOfMemory)
 })
 
-withOpa('stops a template that builds a huge string in one allocation', async () => {
+testWithOpa('stops a template that builds a huge string in one allocation', async () => {
   const repeated = (text: string) => `concat("", [${text} | numbers.range(1, 1000)[_]])`
   const rule = `a := ${repeated('"x"')}; b := ${repeated('a')}; c := ${repeated('b')}; count(c) < 0`
   expect(await run(`violation[{"msg": "m"}] { ${rule} }`)).toEqual(outOfMemory)
@@ -121,14 +121,14 @@ describe.skipIf(process.platform === 'win32')('behind a shim', () => {
     return { configuredPath: () => join(folder, 'opa'), env }
   }
 
-  withOpa('passes PATH and the version manager’s variables, but no credentials', async () => {
+  testWithOpa('passes PATH and the version manager’s variables, but no credentials', async () => {
     const options = await shim('[ "$ASDF_OPA_VERSION$AWS_SECRET_ACCESS_KEY" = 1 ] && exec opa "$@"')
     expect(await run('violation[{"msg": "m"}] { true }', [{}], options)).toEqual([
       { type: 'violations', messages: ['m'] },
     ])
   })
 
-  withOpa('limits the memory of an opa that the shim runs as its child', async () => {
+  testWithOpa('limits the memory of an opa that the shim runs as its child', async () => {
     const options = await shim('opa "$@"; exit $?')
     expect(await run(`violation[{"msg": "m"}] { ${hugeString} }`, [{}], options)).toEqual(outOfMemory)
   })

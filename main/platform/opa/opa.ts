@@ -17,16 +17,16 @@ export interface OpaOptions {
 
 /** Built-ins that reach the network, files or the process. JSON schemas can refer to URLs and files. */
 const disabledBuiltIns = /^(http\.|net\.lookup|opa\.runtime|json\.(match|verify)_schema)/
-const maxBatch = 500
+const maxBatchSize = 500
 const maxParallel = 2
 /** Limits the extra processes used to bisect a batch after a runtime error. */
 const maxRetries = 24
 
 interface Job {
-  readonly program: string
+  readonly executable: string
   readonly capabilities: string
   readonly signal: AbortSignal | undefined
-  retries: number
+  retriesLeft: number
 }
 
 type Batch = readonly RegoQuery[]
@@ -68,12 +68,12 @@ export class Opa {
     const groups = [...Map.groupBy(pending.values(), ({ batchKey }) => batchKey).values()]
     await mapConcurrent(groups, maxParallel, async group => {
       let failure = 'type' in opa ? opa : null
-      for (let start = 0; start < group.length; start += maxBatch) {
-        const batch = group.slice(start, start + maxBatch)
+      for (let start = 0; start < group.length; start += maxBatchSize) {
+        const batch = group.slice(start, start + maxBatchSize)
         const results =
           failure !== null || 'type' in opa
             ? []
-            : await this.#runBatch(batch, { ...opa, signal, retries: maxRetries })
+            : await this.#runBatch(batch, { ...opa, signal, retriesLeft: maxRetries })
         for (const [index, { key }] of batch.entries()) {
           const result = results[index] ?? failure ?? unexpectedOutput
           resultsByKey.set(key, result)
@@ -91,20 +91,22 @@ export class Opa {
     return this.#options.timeoutMs ?? 10_000
   }
 
-  async #setUp(signal: AbortSignal | undefined): Promise<Pick<Job, 'program' | 'capabilities'> | RegoResult> {
-    const configured = this.#options.configuredPath()
+  async #setUp(
+    signal: AbortSignal | undefined,
+  ): Promise<Pick<Job, 'executable' | 'capabilities'> | RegoResult> {
+    const configuredPath = this.#options.configuredPath()
     const { PATH, Path } = this.#options.env
-    const program = findOpa(configured, PATH ?? Path ?? '')
+    const executable = findOpa(configuredPath, PATH ?? Path ?? '')
     const toMissingResult = (reason: string): RegoResult => ({
       type: 'unavailable',
       reason,
       isOpaMissing: true,
     })
-    if (program === null)
+    if (executable === null)
       return toMissingResult(
-        configured === ''
+        configuredPath === ''
           ? 'Rego needs opa, which is not on PATH.'
-          : `Rego needs opa, and ${configured} is not the absolute path of a program.`,
+          : `Rego needs opa, and ${configuredPath} is not the absolute path of a program.`,
       )
     try {
       await access(tmpdir(), constants.W_OK)
@@ -114,9 +116,9 @@ export class Opa {
         reason: `Cannot run opa: the temporary folder ${tmpdir()} is missing or not writable.`,
       }
     }
-    let capabilities = this.#capabilities.get(program)
+    let capabilities = this.#capabilities.get(executable)
     if (capabilities === undefined) {
-      const result = await runOpa(program, ['capabilities', '--current', '--v0-compatible'], {
+      const result = await runOpa(executable, ['capabilities', '--current', '--v0-compatible'], {
         // Version managers such as asdf choose the version by working directory, so use the temp folder, as
         // the queries do.
         cwd: tmpdir(),
@@ -128,18 +130,18 @@ export class Opa {
       if (result.code !== 0) {
         const output = result.stderr.trim().replace(/\s+/g, ' ').slice(0, 300) || 'no output'
         return toMissingResult(
-          `Rego needs opa 1.0 or later, and ${program} exited with code ${result.code} (${output}).`,
+          `Rego needs opa 1.0 or later, and ${executable} exited with code ${result.code} (${output}).`,
         )
       }
-      const all = fieldsOf(tryParseJson(result.stdout))
-      const builtins = listAt(all, 'builtins').filter(
+      const allCapabilities = fieldsOf(tryParseJson(result.stdout))
+      const builtins = listAt(allCapabilities, 'builtins').filter(
         builtin => !disabledBuiltIns.test(textAt(builtin, 'name')),
       )
-      if (builtins.length === 0) return toMissingResult(`${program} is not opa 1.0 or later.`)
-      capabilities = JSON.stringify({ ...all, builtins, allow_net: [] })
-      this.#capabilities.set(program, capabilities)
+      if (builtins.length === 0) return toMissingResult(`${executable} is not opa 1.0 or later.`)
+      capabilities = JSON.stringify({ ...allCapabilities, builtins, allow_net: [] })
+      this.#capabilities.set(executable, capabilities)
     }
-    return { program, capabilities }
+    return { executable, capabilities }
   }
 
   async #runBatch(batch: Batch, job: Job): Promise<readonly RegoResult[]> {
@@ -169,7 +171,7 @@ export class Opa {
   async #query(batch: Batch, args: readonly string[], cwd: string, job: Job): Promise<readonly RegoResult[]> {
     // Objects go through standard input, so Secrets never reach the disk.
     const input = `{"inventory":${batch[0]?.inventory},"cases":[${batch.map(query => query.input).join(',')}]}`
-    const result = await runOpa(job.program, args, {
+    const result = await runOpa(job.executable, args, {
       cwd,
       env: this.#options.env,
       input,
@@ -189,9 +191,9 @@ export class Opa {
     const [error] = listAt(output, 'errors')
     if (!textAt(error, 'code').startsWith('eval_') || batch.length === 1)
       return batch.map(() => toErrorResult(error))
-    if (job.retries <= 0)
+    if (job.retriesLeft <= 0)
       return batch.map(() => ({ type: 'unavailable', reason: 'The template fails on too many objects.' }))
-    job.retries -= 2
+    job.retriesLeft -= 2
     const middle = Math.ceil(batch.length / 2)
     return [
       ...(await this.#query(batch.slice(0, middle), args, cwd, job)),

@@ -27,9 +27,9 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-const valid = '{"protectedContexts": ["prod-é*"]}'
+const validJson = '{"protectedContexts": ["prod-é*"]}'
 const isWindows = process.platform === 'win32'
-const content = () => JSON.parse(readFileSync(file, 'utf8'))
+const readSaved = () => JSON.parse(readFileSync(file, 'utf8'))
 
 function open(text?: string | Buffer) {
   if (text !== undefined) writeFileSync(file, text)
@@ -38,11 +38,11 @@ function open(text?: string | Buffer) {
 
 test.each<[string, string | Buffer, string]>([
   ['a trailing comma', '{\n  "protectedContexts": ["*"],\n}\n', 'not valid JSON'],
-  ['a comment', `// comment\n${valid}`, 'not valid JSON'],
-  ['a truncated file', valid.slice(0, -3), 'not valid JSON'],
+  ['a comment', `// comment\n${validJson}`, 'not valid JSON'],
+  ['a truncated file', validJson.slice(0, -3), 'not valid JSON'],
   ['an empty file', '', 'is empty'],
   ['NUL bytes after a crash', Buffer.alloc(64), 'not valid JSON'],
-  ['Windows-1252', Buffer.from(valid, 'latin1'), 'not valid UTF-8'],
+  ['Windows-1252', Buffer.from(validJson, 'latin1'), 'not valid UTF-8'],
   ['a list', '["*"]', 'JSON object'],
   ['null', 'null', 'JSON object'],
   ['one wrong entry', '{"protectedContexts": ["*", 7]}', '"protectedContexts" must be a list of strings'],
@@ -76,11 +76,11 @@ test.each<[string, string | Buffer, string]>([
 })
 
 test.each<[string, string | Buffer]>([
-  ['a byte order mark', `\uFEFF${valid}\r\n`],
-  ['UTF-16LE', Buffer.from(`\uFEFF${valid}`, 'utf16le')],
-  ['UTF-16BE without a BOM', Buffer.from(valid, 'utf16le').swap16()],
-  ['unknown keys', valid.replace('{', '{"future": {"theme": "{\\"a\\": }"}, "theme": "dark",')],
-  ['context names that resemble keys', valid.replace('{', '{"colours": {"/a#readonly": 1},')],
+  ['a byte order mark', `\uFEFF${validJson}\r\n`],
+  ['UTF-16LE', Buffer.from(`\uFEFF${validJson}`, 'utf16le')],
+  ['UTF-16BE without a BOM', Buffer.from(validJson, 'utf16le').swap16()],
+  ['unknown keys', validJson.replace('{', '{"future": {"theme": "{\\"a\\": }"}, "theme": "dark",')],
+  ['context names that resemble keys', validJson.replace('{', '{"colours": {"/a#readonly": 1},')],
 ])('reads a file with %s', (_name, text) => {
   const settings = open(text)
   expect(settings.problem.get()).toBeNull()
@@ -98,7 +98,7 @@ test.skipIf(isWindows)('blocks writes if the file is a broken link', () => {
 })
 
 test.skipIf(isWindows || process.getuid?.() === 0)('blocks writes until the file is readable', () => {
-  writeFileSync(file, valid, { mode: 0 })
+  writeFileSync(file, validJson, { mode: 0 })
   const settings = open()
   expect(settings.writeBlock).toContain('EACCES')
   chmodSync(file, 0o600)
@@ -109,16 +109,16 @@ test.skipIf(isWindows || process.getuid?.() === 0)('blocks writes until the file
 test('notices a file that breaks and is repaired while it is watched', () => {
   vi.useFakeTimers()
   const settings = open('{"theme": "dark"}')
-  const blocked: boolean[] = []
-  settings.value.subscribe(() => blocked.push(settings.writeBlock !== null))
+  const blockStates: boolean[] = []
+  settings.value.subscribe(() => blockStates.push(settings.writeBlock !== null))
   const unwatch = settings.watch()
   writeFileSync(file, '{"theme": ')
   vi.advanceTimersByTime(3000)
   expect(settings.value.get().theme).toBe('dark')
-  writeFileSync(file, valid)
+  writeFileSync(file, validJson)
   vi.advanceTimersByTime(3000)
   unwatch()
-  expect(blocked).toEqual([true, false])
+  expect(blockStates).toEqual([true, false])
   expect(settings.problem.get()).toBeNull()
   expect(settings.value.get().protectedContexts).toEqual(['prod-é*'])
 })
@@ -128,18 +128,18 @@ test('does not overwrite repaired values with changes that were based on default
   settings.change({ kubeconfigPaths: ['/new'] })
   writeFileSync(file, '{"kubeconfigPaths": ["/existing"]}')
   settings.change({ theme: 'dark' })
-  expect(content()).toMatchObject({ kubeconfigPaths: ['/existing'], theme: 'dark' })
+  expect(readSaved()).toMatchObject({ kubeconfigPaths: ['/existing'], theme: 'dark' })
 })
 
 test('does not overwrite a read-only list that was repaired a moment ago', () => {
   const settings = open('{')
-  writeFileSync(file, valid)
+  writeFileSync(file, validJson)
   expect(() => settings.change({ protectedContexts: ['new'] })).toThrow('Try again')
   expect(settings.value.get().protectedContexts).toEqual(['prod-é*'])
 })
 
 test('keeps the read-only list while an editor replaces the file', () => {
-  const settings = open(valid)
+  const settings = open(validJson)
   rmSync(file)
   settings.refresh()
   expect(settings.value.get().protectedContexts).toEqual(['prod-é*'])
@@ -152,7 +152,7 @@ test('keeps an invalid preference in the file and still allows writes', () => {
   settings.change({ tabs, density: 'comfortable' })
   expect(settings.value.get()).toMatchObject({ theme: 'dark', tabs })
   expect(settings.problem.get()?.message).toContain('invalid values for tabs')
-  expect(content()).toMatchObject({ theme: 'dark', density: 'comfortable', tabs: 7, other: 1 })
+  expect(readSaved()).toMatchObject({ theme: 'dark', density: 'comfortable', tabs: 7, other: 1 })
 })
 
 test.each(['', '{"tabs": 7}'])('reset keeps the invalid file %j as a backup', text => {
@@ -160,7 +160,7 @@ test.each(['', '{"tabs": 7}'])('reset keeps the invalid file %j as a backup', te
   settings.reset()
   const backups = readdirSync(folder).filter(name => name.includes('.broken-'))
   expect(backups.map(name => readFileSync(path.join(folder, name), 'utf8'))).toEqual([text])
-  expect(content()).toMatchObject({ protectedContexts: [], tabs: {} })
+  expect(readSaved()).toMatchObject({ protectedContexts: [], tabs: {} })
   expect([settings.writeBlock, settings.problem.get()]).toEqual([null, null])
 })
 

@@ -22,19 +22,19 @@ export function readSettings(file: string): SettingsFile {
   try {
     text = readText(file)
   } catch (error) {
-    return withoutContent(`The file cannot be opened (${errorMessage(error)}).`)
+    return emptyResult(`The file cannot be opened (${errorMessage(error)}).`)
   }
-  if (text === null) return withoutContent(null)
-  if (text.trim() === '') return withoutContent('The file is empty.')
+  if (text === null) return emptyResult(null)
+  if (text.trim() === '') return emptyResult('The file is empty.')
   // `decodeText` turns undecodable bytes into lone surrogates.
-  if (/\p{Surrogate}/u.test(text)) return withoutContent('The file is not valid UTF-8 or UTF-16.')
+  if (/\p{Surrogate}/u.test(text)) return emptyResult('The file is not valid UTF-8 or UTF-16.')
   let raw: unknown
   try {
     raw = JSON.parse(text)
   } catch (error) {
-    return withoutContent(describeSyntaxError(text, errorMessage(error)))
+    return emptyResult(describeSyntaxError(text, errorMessage(error)))
   }
-  if (!isMapping(raw)) return withoutContent('The file does not contain a JSON object.')
+  if (!isMapping(raw)) return emptyResult('The file does not contain a JSON object.')
   const knownKeys = Object.keys(raw).filter(isSetting)
   const invalidKeys = knownKeys.filter(key => !settingsSchema.shape[key].safeParse(raw[key]).success)
   const valid = Object.fromEntries(
@@ -48,7 +48,7 @@ export function readSettings(file: string): SettingsFile {
   }
 }
 
-function withoutContent(error: string | null): SettingsFile {
+function emptyResult(error: string | null): SettingsFile {
   return { raw: null, valid: {}, invalidKeys: [], error }
 }
 
@@ -64,8 +64,8 @@ function validateContextIds(ids: unknown): string | null {
 }
 
 function validateKeys(text: string, invalidKeys: readonly string[]): string | null {
-  const invalid = writeGuardKeys.find(key => invalidKeys.includes(key))
-  if (invalid !== undefined) return `"${invalid}" must be a list of strings.`
+  const invalidKey = writeGuardKeys.find(key => invalidKeys.includes(key))
+  if (invalidKey !== undefined) return `"${invalidKey}" must be a list of strings.`
   const seen = new Set<string>()
   let parent = ''
   for (const { key, depth } of scanJsonKeys(text)) {

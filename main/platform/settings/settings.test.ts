@@ -16,7 +16,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const open = () => createSettings(file, { clock: systemClock })
-const content = () => JSON.parse(readFileSync(file, 'utf8'))
+const readSaved = () => JSON.parse(readFileSync(file, 'utf8'))
 
 test('uses the defaults and writes nothing if there is no file', () => {
   expect(open().value.get()).toMatchObject({ theme: 'system', kubeconfigPaths: [] })
@@ -29,7 +29,7 @@ test('saves a change immediately with owner-only permissions and notifies listen
   settings.value.subscribe(value => themes.push(value.theme))
   settings.change({ theme: 'dark', density: undefined })
   expect(themes).toEqual(['dark'])
-  expect(content().theme).toBe('dark')
+  expect(readSaved().theme).toBe('dark')
   if (process.platform !== 'win32') expect(statSync(file).mode & 0o777).toBe(0o600)
   expect(open().value.get().theme).toBe('dark')
   expect(readdirSync(path.dirname(file))).toEqual(['settings.json'])
@@ -37,9 +37,9 @@ test('saves a change immediately with owner-only permissions and notifies listen
 
 test('unknown keys survive a change', () => {
   open().change({ theme: 'dark' })
-  writeFileSync(file, JSON.stringify({ ...content(), future: { a: 1 }, __proto__x: 2 }))
+  writeFileSync(file, JSON.stringify({ ...readSaved(), future: { a: 1 }, __proto__x: 2 }))
   open().change({ theme: 'light' })
-  expect(content()).toMatchObject({ theme: 'light', future: { a: 1 } })
+  expect(readSaved()).toMatchObject({ theme: 'light', future: { a: 1 } })
 })
 
 test('preserves changes made by another process', () => {
@@ -48,7 +48,7 @@ test('preserves changes made by another process', () => {
   first.change({ theme: 'dark' })
   second.change({ pinned: ['apps/deployments'] })
   first.change({ density: 'comfortable' })
-  expect(content()).toMatchObject({ theme: 'dark', density: 'comfortable', pinned: ['apps/deployments'] })
+  expect(readSaved()).toMatchObject({ theme: 'dark', density: 'comfortable', pinned: ['apps/deployments'] })
 })
 
 test('reports a failed save and keeps the change in memory', () => {
@@ -59,7 +59,7 @@ test('reports a failed save and keeps the change in memory', () => {
   expect(settings.value.get().theme).toBe('dark')
   rmSync(path.join(folder, 'nested'))
   settings.change({ density: 'comfortable' })
-  expect(content()).toMatchObject({ theme: 'dark', density: 'comfortable' })
+  expect(readSaved()).toMatchObject({ theme: 'dark', density: 'comfortable' })
   expect(settings.problem.get()).toBeNull()
 })
 
@@ -91,26 +91,26 @@ test('measures and clears stored data', async () => {
   }
   const handlers = settingsHandlers(settings, paths)
   const { signal } = new AbortController()
-  const stored = async (category: string) =>
+  const getUsage = async (category: string) =>
     (await handlers['settings.stored']({}, signal)).find(item => item.category === category)
-  expect(await stored('pasted')).toMatchObject({ files: 0, bytes: 0 })
+  expect(await getUsage('pasted')).toMatchObject({ files: 0, bytes: 0 })
   writeFileSync(paths.logFile, '12345')
   writeFileSync(`${paths.logFile}.1`, '123')
   mkdirSync(paths.pastedFolder)
   writeFileSync(path.join(paths.pastedFolder, 'x.yaml'), 'text')
-  expect(await stored('log')).toMatchObject({ files: 2, bytes: 8, path: paths.logFile })
-  expect(await stored('pasted')).toMatchObject({ files: 1, bytes: 4 })
+  expect(await getUsage('log')).toMatchObject({ files: 2, bytes: 8, path: paths.logFile })
+  expect(await getUsage('pasted')).toMatchObject({ files: 1, bytes: 4 })
   mkdirSync(paths.draftsFolder)
   writeFileSync(path.join(paths.draftsFolder, 'x.txt'), '12')
   writeFileSync(paths.historyFile, '1')
   writeFileSync(`${paths.historyFile}.1`, '123')
-  expect(await stored('drafts')).toMatchObject({ files: 1, bytes: 2, path: paths.draftsFolder })
-  expect(await stored('history')).toMatchObject({ files: 2, bytes: 4, path: paths.historyFile })
+  expect(await getUsage('drafts')).toMatchObject({ files: 1, bytes: 2, path: paths.draftsFolder })
+  expect(await getUsage('history')).toMatchObject({ files: 2, bytes: 4, path: paths.historyFile })
   for (const category of ['log', 'pasted', 'history', 'settings'] as const)
     await handlers['settings.clear']({ category }, signal)
-  expect(await stored('log')).toMatchObject({ files: 1, bytes: 0 })
-  expect(await stored('pasted')).toMatchObject({ files: 0 })
-  expect(await stored('history')).toMatchObject({ files: 0 })
+  expect(await getUsage('log')).toMatchObject({ files: 1, bytes: 0 })
+  expect(await getUsage('pasted')).toMatchObject({ files: 0 })
+  expect(await getUsage('history')).toMatchObject({ files: 0 })
   const clearing = handlers['settings.clear']({ category: 'drafts' }, signal)
   await expect(clearing).rejects.toThrow(`Could not clear ${paths.draftsFolder}: EACCES.`)
   expect(settings.value.get().theme).toBe('system')

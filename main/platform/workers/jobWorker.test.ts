@@ -32,9 +32,9 @@ it('replaces a worker that ignores cancellation', async () => {
     setImmediate(() => abort.abort())
     return 'spin'
   }
-  const before = await worker.run(generation => generation)
+  const firstGeneration = await worker.run(generation => generation)
   await expect(worker.run(spin, abort)).rejects.toMatchObject({ body: { kind: 'cancelled' } })
-  expect(await worker.run(generation => generation)).toBe(Number(before) + 1)
+  expect(await worker.run(generation => generation)).toBe(Number(firstGeneration) + 1)
 })
 
 it('rejects jobs when the worker cannot start', async () => {

@@ -30,7 +30,7 @@ export class JobWorker<Job> {
   readonly #options: JobWorkerOptions
   /** 1 while the running job is canceled. Shared with the worker. */
   readonly #cancelFlag = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
-  readonly #pending = new Set<() => void>()
+  readonly #cancelCallbacks = new Set<() => void>()
   #queue: Promise<unknown> = Promise.resolve()
   #thread: Thread<Job> | null = null
   #idleTimer: NodeJS.Timeout | undefined
@@ -50,28 +50,28 @@ export class JobWorker<Job> {
    */
   async run(createJob: (generation: number) => Job, options: RunOptions = {}): Promise<unknown> {
     const { signal, timeoutMs = this.#options.timeoutMs } = options
-    if (signal?.aborted) throw cancelled()
+    if (signal?.aborted) throw canceledError()
     const { promise, resolve, reject } = Promise.withResolvers<unknown>()
     const abort = new AbortController()
     const cancel = (): void => {
       abort.abort()
-      reject(cancelled())
+      reject(canceledError())
     }
-    this.#pending.add(cancel)
+    this.#cancelCallbacks.add(cancel)
     signal?.addEventListener('abort', cancel)
     this.#queue = this.#queue
       .then(() => this.#execute(createJob, timeoutMs, abort.signal))
       .then(resolve, reject)
     return promise.finally(() => {
-      this.#pending.delete(cancel)
+      this.#cancelCallbacks.delete(cancel)
       signal?.removeEventListener('abort', cancel)
     })
   }
 
   /** Stops the worker and cancels all jobs. */
   close(): void {
-    for (const cancel of this.#pending) cancel()
-    this.#stop(cancelled())
+    for (const cancel of this.#cancelCallbacks) cancel()
+    this.#stop(canceledError())
   }
 
   async #execute(
@@ -90,11 +90,11 @@ export class JobWorker<Job> {
       await thread.ready
       if (signal.aborted) return undefined
       Atomics.store(this.#cancelFlag, 0, 0)
-      timer = setTimeout(() => this.#stop(timedOut(timeoutMs)), timeoutMs)
+      timer = setTimeout(() => this.#stop(timeoutError(timeoutMs)), timeoutMs)
       signal.onabort = () => {
         Atomics.store(this.#cancelFlag, 0, 1)
         clearTimeout(timer)
-        timer = setTimeout(() => this.#stop(cancelled()), cancelGraceMs).unref()
+        timer = setTimeout(() => this.#stop(canceledError()), cancelGraceMs).unref()
       }
       const result = await thread.rpc.run(createJob(this.#generation))
       if ('error' in result) throw new AppError(result.error)
@@ -102,7 +102,7 @@ export class JobWorker<Job> {
     } catch (error) {
       if (!(error instanceof RangeError)) throw error
       // The job could not be cloned. Restart the worker, which missed the state sent with the job.
-      this.#stop(cancelled())
+      this.#stop(canceledError())
       throw new AppError(nestedTooDeeply)
     } finally {
       signal.onabort = null
@@ -110,14 +110,15 @@ export class JobWorker<Job> {
       thread.worker.unref()
       const { idleMs = 30_000 } = this.#options
       if (idleMs !== null && this.#thread !== null)
-        this.#idleTimer = setTimeout(() => this.#stop(cancelled()), idleMs).unref()
+        this.#idleTimer = setTimeout(() => this.#stop(canceledError()), idleMs).unref()
     }
   }
 
   #start(): Thread<Job> {
     this.#generation++
     const onExit = (error: unknown): void => {
-      if (this.#thread?.worker === worker) this.#stop(isOutOfMemory(error) ? outOfMemory() : (error as Error))
+      if (this.#thread?.worker === worker)
+        this.#stop(isOutOfMemory(error) ? outOfMemoryError() : (error as Error))
     }
     const worker = spawnWorker({ ...this.#options, data: this.#cancelFlag, onExit })
     const rpc = createBirpc<WorkerApi<Job>, object>(
@@ -141,16 +142,16 @@ export class JobWorker<Job> {
   }
 }
 
-function cancelled(): AppError {
+function canceledError(): AppError {
   return appError('cancelled', 'The operation was canceled.')
 }
 
-function timedOut(timeoutMs: number): AppError {
+function timeoutError(timeoutMs: number): AppError {
   const message = `Timed out after ${timeoutMs / 1000} s. An expression or object takes too long to process.`
   return new AppError({ kind: 'invalid', reason: 'TookTooLong', message })
 }
 
-function outOfMemory(): AppError {
+function outOfMemoryError(): AppError {
   const message = 'The input needs too much memory to process. Split it into smaller parts.'
   return new AppError({ kind: 'invalid', reason: 'TooMuch', message })
 }

@@ -58,7 +58,7 @@ type ValueNode =
   | { readonly type: 'unknown' }
 
 type Mapping = Readonly<Record<string, unknown>>
-const unknown: ValueNode = { type: 'unknown' }
+const unknownNode: ValueNode = { type: 'unknown' }
 
 const requestFields = new Map([
   ['kind', 'group, version, kind'],
@@ -86,7 +86,7 @@ const namespaceFields = new Map([
   ['spec', 'object'],
   ['status', 'object'],
 ])
-const roots: ReadonlyMap<string, string> = new Map([
+const globalVariables: ReadonlyMap<string, string> = new Map([
   ['object', 'the incoming object; null on DELETE'],
   ['oldObject', 'the existing object; null on CREATE'],
   ['request', 'request attributes, such as operation, kind and user'],
@@ -97,13 +97,13 @@ const roots: ReadonlyMap<string, string> = new Map([
 ])
 
 function suggestGlobals({ functions }: CompletionSources, before: readonly string[]): readonly Suggestion[] {
-  const loops = findLoopVariables(before).map(
+  const loopItems = findLoopVariables(before).map(
     ({ name }): Suggestion => ({ label: name, detail: 'item', info: '', kind: 'variable' }),
   )
-  const variables = [...roots].map(
+  const variables = [...globalVariables].map(
     ([label, info]): Suggestion => ({ label, detail: '', info, kind: 'variable' }),
   )
-  return [...loops, ...variables, ...functions.filter(({ isMember }) => !isMember).map(toSuggestion)]
+  return [...loopItems, ...variables, ...functions.filter(({ isMember }) => !isMember).map(toSuggestion)]
 }
 
 function toSuggestion({ name, signature }: KnownFunction): Suggestion {
@@ -136,10 +136,10 @@ const maxDepth = 8
 
 /** Infers the type of the longest path at the end of the tokens. */
 function inferType(lexemes: readonly string[], sources: CompletionSources, depth: number): ValueNode {
-  if (depth > maxDepth) return unknown
+  if (depth > maxDepth) return unknownNode
   const [path, start] = parseTrailingPath(lexemes)
   const [root, ...steps] = path
-  if (root === undefined) return unknown
+  if (root === undefined) return unknownNode
   const loop = findLoopVariables(lexemes.slice(0, start)).findLast(({ name }) => name === root)
   let node =
     loop === undefined
@@ -179,11 +179,11 @@ function resolveVariable(name: string, { schema, params }: CompletionSources): V
   if (name === 'variables') return { type: 'variables' }
   if (name === 'namespaceObject') return { type: 'record', fields: namespaceFields }
   if (name === 'params') return resolveRoot(params)
-  return name === 'object' || name === 'oldObject' ? resolveRoot(schema) : unknown
+  return name === 'object' || name === 'oldObject' ? resolveRoot(schema) : unknownNode
 }
 
 function resolveRoot(kindSchema: KindSchema | null): ValueNode {
-  if (kindSchema === null) return unknown
+  if (kindSchema === null) return unknownNode
   return resolveSchema(
     Object.hasOwn(kindSchema.schemas, kindSchema.root) ? kindSchema.schemas[kindSchema.root] : null,
     kindSchema,
@@ -199,17 +199,17 @@ function resolveSchema(node: unknown, kindSchema: KindSchema): ValueNode {
     const name = ref.slice(ref.lastIndexOf('/') + 1)
     target = Object.hasOwn(kindSchema.schemas, name) ? kindSchema.schemas[name] : null
   }
-  return isMapping(target) ? { type: 'schema', schema: target, kindSchema } : unknown
+  return isMapping(target) ? { type: 'schema', schema: target, kindSchema } : unknownNode
 }
 
 function resolveField(node: ValueNode, name: string): ValueNode {
   if (node.type === 'record') {
     const fields = nestedRequestFields.get(name)
     return fields === undefined
-      ? unknown
+      ? unknownNode
       : { type: 'record', fields: new Map(fields.map(field => [field, 'string'])) }
   }
-  if (node.type !== 'schema') return unknown
+  if (node.type !== 'schema') return unknownNode
   const { properties, additionalProperties } = node.schema
   if (isMapping(properties) && Object.hasOwn(properties, name))
     return resolveSchema(properties[name], node.kindSchema)
@@ -217,7 +217,7 @@ function resolveField(node: ValueNode, name: string): ValueNode {
 }
 
 function resolveItem(node: ValueNode): ValueNode {
-  if (node.type !== 'schema') return unknown
+  if (node.type !== 'schema') return unknownNode
   return resolveSchema(node.schema.items ?? node.schema.additionalProperties, node.kindSchema)
 }
 
@@ -228,7 +228,7 @@ function suggestMembers(node: ValueNode, sources: CompletionSources): readonly S
     info,
     kind: 'field',
   })
-  const methods = (type: string | null) =>
+  const suggestMethods = (type: string | null) =>
     sources.functions
       .filter(fn => fn.isMember && (type === null || acceptsReceiver(fn, type)))
       .map(toSuggestion)
@@ -238,7 +238,7 @@ function suggestMembers(node: ValueNode, sources: CompletionSources): readonly S
     case 'variables':
       return sources.variables.map(name => field(name, ''))
     case 'unknown':
-      return methods(null)
+      return suggestMethods(null)
     case 'schema': {
       const { properties } = node.schema
       const fields = isMapping(properties)
@@ -246,7 +246,7 @@ function suggestMembers(node: ValueNode, sources: CompletionSources): readonly S
             field(name, formatType(schema, node.kindSchema), getDescription(schema)),
           )
         : []
-      return [...fields, ...methods(toCelType(node.schema))]
+      return [...fields, ...suggestMethods(toCelType(node.schema))]
     }
   }
 }

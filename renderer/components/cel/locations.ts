@@ -1,4 +1,4 @@
-import { type StringField, stringFields } from '#shared/manifest/stringFields.ts'
+import { findStringFields, type StringField } from '#shared/manifest/stringFields.ts'
 
 /** A CEL expression and its location in the YAML text. */
 export interface ExpressionLocation {
@@ -23,7 +23,7 @@ export function findExpressions(text: string): readonly ExpressionLocation[] {
 
 /** The expressions of one document, by default the first that is not empty. */
 export function findDocumentExpressions(text: string, document?: number): readonly ExpressionLocation[] {
-  return stringFields(text, expressionKeys, document)
+  return findStringFields(text, expressionKeys, document)
     .filter(({ field }) => /^(?:spec\.|webhooks\[)/.test(field))
     .map(field => toLocation(text, field))
 }
@@ -66,9 +66,9 @@ function mapOffsets(
         escapeLength(text, position, quote) === 0
       )
         position++
-    const escaped = escapeLength(text, position, quote)
+    const escapeSize = escapeLength(text, position, quote)
     for (let unit = 0; unit < character.length; unit++) offsets.push(Math.min(position + unit, end))
-    if (escaped > 0) position += escaped
+    if (escapeSize > 0) position += escapeSize
     else if (!isSpace || /\s/.test(text.charAt(position))) position += character.length
   }
   offsets.push(Math.min(position, end))

@@ -30,7 +30,7 @@ const sameKindSubresource = /\/(?:status|ephemeralcontainers|resize)$/
 /** Resolves rules to the kinds they match. `skipped` lists the unresolved resource patterns. */
 export function findMatchingKinds(
   rules: ExpressionGroup['rules'],
-  served: readonly ResourceInfo[],
+  apiResources: readonly ResourceInfo[],
 ): { readonly kinds: readonly KindName[]; readonly skipped: readonly string[] } {
   const kinds = new Map<string, KindName>()
   const skipped = new Set<string>()
@@ -39,7 +39,7 @@ export function findMatchingKinds(
   for (const { apiGroups, apiVersions, resources } of rules) {
     for (const pattern of resources) {
       const resource = pattern.replace(sameKindSubresource, '')
-      const matching = served.filter(
+      const matching = apiResources.filter(
         info =>
           info.resource === resource && matches(apiGroups, info.group) && matches(apiVersions, info.version),
       )

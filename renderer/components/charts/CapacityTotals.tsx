@@ -54,6 +54,6 @@ function TotalCard({ unit, title, nodes }: TotalCardProps) {
 }
 
 function sumKnown(values: readonly (number | null)[]): number | null {
-  const known = values.filter(value => value !== null)
-  return known.length === 0 ? null : known.reduce((sum, value) => sum + value, 0)
+  const numbers = values.filter(value => value !== null)
+  return numbers.length === 0 ? null : numbers.reduce((sum, value) => sum + value, 0)
 }

@@ -16,18 +16,18 @@ export function TimeChart({ title, ...data }: TimeChartProps) {
   const [hoveredIndex, setHoveredIndex] = useState<number | null>(null)
   const container = usePlot(data, setHoveredIndex)
   const { unit, times, lines, bounds } = data
-  const last = times.length - 1
-  const index = hoveredIndex === null ? last : Math.min(hoveredIndex, last)
+  const lastIndex = times.length - 1
+  const index = hoveredIndex === null ? lastIndex : Math.min(hoveredIndex, lastIndex)
   return (
     <figure className={styles.chart}>
       <figcaption className={styles.header}>
         <span className="strong">{title}</span>
         <ul className={styles.legend}>
-          {lines.map(({ name, values }, line) => (
+          {lines.map(({ name, values }, lineIndex) => (
             <li key={name} className="icon-label shrinkable">
-              <span className={styles.key} style={{ background: `var(${lineToken(line)})` }} />
+              <span className={styles.key} style={{ background: `var(${lineToken(lineIndex)})` }} />
               {lines.length > 1 && <span className="secondary-text break-anywhere">{visibleText(name)}</span>}
-              <span className={styles.value}>{valueText(unit, values[index] ?? null)}</span>
+              <span className={styles.value}>{formatValue(unit, values[index] ?? null)}</span>
             </li>
           ))}
           {bounds.map(({ name, value, token }) => (
@@ -47,18 +47,18 @@ export function TimeChart({ title, ...data }: TimeChartProps) {
   )
 }
 
-function valueText(unit: ChartData['unit'], value: number | null): string {
+function formatValue(unit: ChartData['unit'], value: number | null): string {
   return value === null ? '–' : formatUsage(unit, value)
 }
 
 function describeChart(title: string, { unit, times, lines, bounds }: ChartData): string {
   const parts = lines.map(({ name, values }) => {
-    const known = values.filter(value => value !== null)
-    const current = known.at(-1)
+    const samples = values.filter(value => value !== null)
+    const current = samples.at(-1)
     const prefix = lines.length > 1 ? `${visibleText(name)}: ` : ''
     return current === undefined
       ? `${prefix}no metrics`
-      : `${prefix}current ${formatUsageWithUnit(unit, current)}, peak ${formatUsageWithUnit(unit, Math.max(...known))}`
+      : `${prefix}current ${formatUsageWithUnit(unit, current)}, peak ${formatUsageWithUnit(unit, Math.max(...samples))}`
   })
   const limits = bounds.map(({ name, value }) => `${name} ${formatUsageWithUnit(unit, value)}`)
   const since = times.length > 1 ? ` since ${formatTimestamp(times[0] ?? 0)}` : ''
@@ -70,7 +70,7 @@ function usePlot(data: ChartData, onHover: (index: number | null) => void) {
   const container = useRef<HTMLDivElement>(null)
   const plot = useRef<Plot | null>(null)
   const [themeVersion, setThemeVersion] = useState(0)
-  const latest = useEffectEvent(() => data)
+  const getLatestData = useEffectEvent(() => data)
   // The plot is recreated when the lines or bounds change. New values only update its data.
   const shape = JSON.stringify([
     data.unit,
@@ -86,7 +86,7 @@ function usePlot(data: ChartData, onHover: (index: number | null) => void) {
     const observer = new ResizeObserver(() => plot.current?.resize(Math.max(120, element.clientWidth)))
     void import('./plot.ts').then(({ createPlot }) => {
       if (isDisposed) return
-      plot.current = createPlot(element, latest(), onHover)
+      plot.current = createPlot(element, getLatestData(), onHover)
       observer.observe(element)
     })
     return () => {

@@ -19,7 +19,7 @@ const signs = { same: '', removed: '−', added: '+' } as const
 /** A single-column YAML diff with unchanged lines collapsed. */
 export function UnifiedDiff({ rows, emptyDetail }: DiffViewProps) {
   return (
-    <FoldedDiff rows={rows} emptyDetail={emptyDetail} columnCount={1} toLines={textLines}>
+    <FoldedDiff rows={rows} emptyDetail={emptyDetail} columnCount={1} toLines={toTextLines}>
       {line => (
         <span role="cell" className={`${styles.side} ${styles[line.kind]}`}>
           <span aria-hidden="true" />
@@ -32,7 +32,7 @@ export function UnifiedDiff({ rows, emptyDetail }: DiffViewProps) {
 }
 
 /** Within each run of changes, removed lines come before added lines. */
-function textLines(rows: readonly DiffRow[]): readonly TextLine[] {
+function toTextLines(rows: readonly DiffRow[]): readonly TextLine[] {
   const lines: TextLine[] = []
   let added: TextLine[] = []
   for (const { kind, before, after } of rows) {

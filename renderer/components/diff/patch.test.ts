@@ -20,17 +20,17 @@ function applyPatch(lines: readonly string[], patch: string): readonly string[] 
   let position = 0
   for (const hunk of patch.split(/^@@ /m).slice(1)) {
     const [header = '', ...body] = hunk.trimEnd().split('\n')
-    const [, start = 0, count = 0, , added = 0] = (/^-(\d+),(\d+) \+(\d+),(\d+) @@$/.exec(header) ?? []).map(
-      Number,
-    )
-    const from = count === 0 ? start : start - 1
+    const [, start = 0, oldCount = 0, , newCount = 0] = (
+      /^-(\d+),(\d+) \+(\d+),(\d+) @@$/.exec(header) ?? []
+    ).map(Number)
+    const from = oldCount === 0 ? start : start - 1
     result.push(...lines.slice(position, from))
-    const old = body.filter(line => !line.startsWith('+')).map(line => line.slice(1))
-    const next = body.filter(line => !line.startsWith('-')).map(line => line.slice(1))
-    expect(old).toEqual(lines.slice(from, from + count))
-    expect(next).toHaveLength(added)
-    result.push(...next)
-    position = from + count
+    const oldLines = body.filter(line => !line.startsWith('+')).map(line => line.slice(1))
+    const newLines = body.filter(line => !line.startsWith('-')).map(line => line.slice(1))
+    expect(oldLines).toEqual(lines.slice(from, from + oldCount))
+    expect(newLines).toHaveLength(newCount)
+    result.push(...newLines)
+    position = from + oldCount
   }
   return [...result, ...lines.slice(position)]
 }

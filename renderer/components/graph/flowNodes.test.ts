@@ -16,9 +16,9 @@ const shape = {
 }
 const layout = layoutGraph({ groups: [shape], width: 1000, previous: null })
 
-function createGraph(failing: string): PositionedGraph {
+function createGraph(failingId: string): PositionedGraph {
   const nodes = ids.map(id => {
-    const status = { text: '', tone: id === failing ? ('bad' as const) : null }
+    const status = { text: '', tone: id === failingId ? ('bad' as const) : null }
     return { id, icon: Box, caption: '', title: id, status }
   })
   const edges = [{ from: 'a', to: 'b', label: 'owns', isDashed: false, isFailing: false }]

@@ -40,9 +40,9 @@ function getVerticalShift(before: Layout, after: Layout, top: number): number {
 }
 
 /** Returns the nearest offset at which a range is visible. A long range is aligned to its start. */
-function scrollIntoView(offset: number, start: number, length: number, available: number): number {
+function scrollIntoView(offset: number, start: number, length: number, viewLength: number): number {
   if (start + offset < 0) return Math.min(0, 2 * padding - start)
-  return start + length + offset > available
-    ? Math.max(available - start - length - 2 * padding, Math.min(offset, padding - start))
+  return start + length + offset > viewLength
+    ? Math.max(viewLength - start - length - 2 * padding, Math.min(offset, padding - start))
     : offset
 }

@@ -85,7 +85,7 @@ export function Matrix(props: MatrixProps): ReactNode {
     active.row >= top && active.row < bottom && active.column >= left && active.column < right
   const onKeyDown = (event: KeyboardEvent): void => {
     const command = commandOf(event)
-    const target = moveTarget(command, active, rows.length, columns.length)
+    const target = getCellForKey(command, active, rows.length, columns.length)
     if (target !== null) onActive(target)
     else if (command === 'Enter') onOpen(active)
     else return
@@ -94,8 +94,8 @@ export function Matrix(props: MatrixProps): ReactNode {
   }
   const onClick = ({ target, detail }: MouseEvent): void => {
     if (!(target instanceof Element)) return
-    const index = (name: string): number => Number(target.closest(`[${name}]`)?.getAttribute(name) ?? 0) - 2
-    const [row, column] = [index('aria-rowindex'), index('aria-colindex')]
+    const indexOf = (name: string): number => Number(target.closest(`[${name}]`)?.getAttribute(name) ?? 0) - 2
+    const [row, column] = [indexOf('aria-rowindex'), indexOf('aria-colindex')]
     if (row === -1 && column >= 0) props.onOpenColumn?.(column)
     else if (row >= 0 && column === -1 && detail > 1) props.onOpenRow?.(row)
     else if (row >= 0 && column >= 0 && detail > 1) onOpen({ row, column })
@@ -215,19 +215,19 @@ function MatrixRow(
   )
 }
 
-function moveTarget(
+function getCellForKey(
   command: string,
   { row, column }: MatrixCell,
   rowCount: number,
   columnCount: number,
 ): MatrixCell | null {
-  const columnFor: Readonly<Record<string, number>> = {
+  const columnByKey: Readonly<Record<string, number>> = {
     ArrowLeft: Math.max(0, column - 1),
     ArrowRight: Math.min(columnCount - 1, column + 1),
     Home: 0,
     End: columnCount - 1,
   }
-  if (columnFor[command] !== undefined) return { row, column: columnFor[command] }
+  if (columnByKey[command] !== undefined) return { row, column: columnByKey[command] }
   const next = getRowForKey(command, row, rowCount)
   return next === null ? null : { row: next, column }
 }
@@ -238,7 +238,7 @@ function useVisibleRange(grid: RefObject<HTMLElement | null>, { row, column }: M
   useLayoutEffect(() => {
     const element = grid.current
     if (element === null) return
-    const cellArea = () => {
+    const getCellArea = () => {
       const corner = element.querySelector<HTMLElement>('[role="columnheader"]')
       return [
         element.clientWidth - (corner?.offsetWidth ?? 0),
@@ -247,13 +247,13 @@ function useVisibleRange(grid: RefObject<HTMLElement | null>, { row, column }: M
     }
     const measure = (): void => {
       if (element.clientHeight === 0) return
-      const [width, height] = cellArea()
+      const [width, height] = getCellArea()
       const [top, bottom] = getVisibleSpan(element.scrollTop, height)
       const [left, right] = getVisibleSpan(element.scrollLeft, width)
       const next = { top, bottom, left, right }
       setRange(previous => (JSON.stringify(previous) === JSON.stringify(next) ? previous : next))
     }
-    const [width, height] = cellArea()
+    const [width, height] = getCellArea()
     element.scrollTo(
       getRevealOffset(element.scrollLeft, width, column),
       getRevealOffset(element.scrollTop, height, row),

@@ -10,7 +10,7 @@ const useForegroundStore = create<{ readonly contexts: readonly ContextId[] }>()
 
 /** Background checks start this long after connecting, so that the first view loads first. */
 const backgroundDelayMs = 2000
-const noResult = { problems: [], total: 0, risks: 0, isPaused: false, complete: true, staleSince: null }
+const noResult = { problems: [], total: 0, riskCount: 0, isPaused: false, complete: true, staleSince: null }
 
 /** The problems of a context. Null while they are not being checked. */
 export function useProblems(context: ContextId): ClusterProblems | null {

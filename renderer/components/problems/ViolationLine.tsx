@@ -40,10 +40,10 @@ export function resolveViolationRef(
   { apiVersion, kind, namespace, name }: Violation['object'],
 ): ObjectRef | null {
   const { group, version } = parseApiVersion(apiVersion)
-  const served = discovery?.resources.filter(
+  const candidates = discovery?.resources.filter(
     info => info.kind === kind && (apiVersion === '' || info.group === group),
   )
-  const info = served?.find(candidate => candidate.version === version) ?? served?.[0]
+  const info = candidates?.find(candidate => candidate.version === version) ?? candidates?.[0]
   if (info === undefined || name === '') return null
   return { resource: { group: info.group, version: info.version, resource: info.resource }, namespace, name }
 }

@@ -85,7 +85,7 @@ function useSnapshot(
       ...emptySnapshot,
       columns,
       rows: sorted.map(({ key, namespace, name, cells }): Row => {
-        return { key, context, namespace, name, cells, uid: '', created: 0, deleting: false, changed: 0 }
+        return { key, context, namespace, name, cells, uid: '', created: 0, deleting: false, changedAt: 0 }
       }),
       matching: sorted.length,
       total: sorted.length,

@@ -105,7 +105,7 @@ export class RowRenderer {
 
   /** Updates the change highlight. Returns true while it is still fading. */
   updateHighlight(now: number, reduceMotion: boolean): boolean {
-    const age = now - (this.#row?.changed ?? 0)
+    const age = now - (this.#row?.changedAt ?? 0)
     const fade = reduceMotion || age < 0 || age >= highlightMs ? 0 : fadeSteps - Math.floor(age / fadeStepMs)
     if (fade !== this.#fade) {
       this.#fade = fade

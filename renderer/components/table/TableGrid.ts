@@ -65,7 +65,7 @@ export class TableGrid {
   readonly #ageTimer: ReturnType<typeof setInterval>
   #props: GridProps = emptyProps
   #rowOptions: RowRenderOptions = emptyProps
-  #live: LiveRows | undefined
+  #liveRows: LiveRows | undefined
   #unsubscribe: () => void = () => undefined
   #unsubscribeMetrics: () => void = () => undefined
   #requestedWindow = initialWindow
@@ -73,7 +73,7 @@ export class TableGrid {
   #measuredRows = new WeakSet<Row>()
   #layout: ColumnLayout = { positions: [], width: 0 }
   #layoutInputs: readonly unknown[] = []
-  #top = 0
+  #scrollTop = 0
   #height = 0
   #width = 0
   #bodyHeight = -1
@@ -107,9 +107,9 @@ export class TableGrid {
     const previous = this.#props
     this.#props = props
     const { live } = props.snapshot
-    if (live !== this.#live) {
+    if (live !== this.#liveRows) {
       this.#unsubscribe()
-      this.#live = live
+      this.#liveRows = live
       this.#requestedWindow = initialWindow
       this.#unsubscribe = live?.subscribe(() => this.#paint()) ?? (() => undefined)
     }
@@ -169,13 +169,13 @@ export class TableGrid {
   }
 
   get #snapshot(): TableSnapshot {
-    return this.#live?.current ?? this.#props.snapshot
+    return this.#liveRows?.current ?? this.#props.snapshot
   }
 
   readonly #onScroll = (): void => {
     const top = this.#host.scroller.scrollTop
-    if (top === this.#top) return
-    this.#top = top
+    if (top === this.#scrollTop) return
+    this.#scrollTop = top
     this.#paint()
   }
 
@@ -212,33 +212,33 @@ export class TableGrid {
 
   // Call before writing rows, because setting scrollTop forces a layout.
   #scrollTo(index: number): void {
-    const top = getScrollTopForRow(index, this.#top, this.#height, this.#props.rowHeight)
-    if (top === this.#top) return
+    const top = getScrollTopForRow(index, this.#scrollTop, this.#height, this.#props.rowHeight)
+    if (top === this.#scrollTop) return
     this.#host.scroller.scrollTop = top
-    this.#top = Math.max(0, top)
+    this.#scrollTop = Math.max(0, top)
   }
 
   #paint(): void {
     const snapshot = this.#snapshot
     const { rowHeight } = this.#props
     this.#layOut(snapshot)
-    const range = getVisibleRange(this.#top, this.#height, rowHeight, snapshot.matching)
+    const range = getVisibleRange(this.#scrollTop, this.#height, rowHeight, snapshot.matching)
     this.#pool.setRange(range, this.#rowOptions)
     const now = Date.now()
-    const active = this.#cursor.getActiveIndex(snapshot)
+    const activeIndex = this.#cursor.getActiveIndex(snapshot)
     const { selected } = this.#cursor
     for (let index = range.first; index < range.last; index++) {
       const renderer = this.#pool.at(index)
       const row = rowAt(snapshot, index)
       renderer?.render(index, row, this.#rowOptions, index * rowHeight, `${this.#host.id}${index}`, now)
-      renderer?.setState(index === active, row !== undefined && selected.has(row.key))
+      renderer?.setState(index === activeIndex, row !== undefined && selected.has(row.key))
     }
     this.#rowOptions.metrics?.setVisibleRows([...this.#pool.rows].flatMap(({ row }) => row ?? []))
     this.#fade(now)
-    this.#setActiveDescendant(active, range.first <= active && active < range.last)
+    this.#setActiveDescendant(activeIndex, range.first <= activeIndex && activeIndex < range.last)
     this.#syncCustomCells()
     this.#requestWindow(snapshot, range.first, range.last)
-    this.#notifyCursor(snapshot, active)
+    this.#notifyCursor(snapshot, activeIndex)
   }
 
   #layOut(snapshot: TableSnapshot): void {
@@ -289,9 +289,9 @@ export class TableGrid {
     for (const row of this.#pool.rows) row.tick(now)
   }
 
-  #setActiveDescendant(active: number, isDrawn: boolean): void {
+  #setActiveDescendant(activeIndex: number, isDrawn: boolean): void {
     const { scroller, id } = this.#host
-    const activeId = isDrawn ? `${id}${active}` : null
+    const activeId = isDrawn ? `${id}${activeIndex}` : null
     if (scroller.getAttribute('aria-activedescendant') === activeId) return
     if (activeId === null) scroller.removeAttribute('aria-activedescendant')
     else scroller.setAttribute('aria-activedescendant', activeId)
@@ -313,8 +313,8 @@ export class TableGrid {
     this.#props.setWindow(next)
   }
 
-  #notifyCursor(snapshot: TableSnapshot, active: number): void {
-    const row = active < 0 ? undefined : rowAt(snapshot, active)
+  #notifyCursor(snapshot: TableSnapshot, activeIndex: number): void {
+    const row = activeIndex < 0 ? undefined : rowAt(snapshot, activeIndex)
     const { selected } = this.#cursor
     if (this.#lastCursor !== null && this.#lastCursor.row === row && this.#lastCursor.selected === selected)
       return

@@ -12,7 +12,7 @@ const createRow = (cell: Cell): Row => ({
   cells: [cell],
   created: 0,
   deleting: true,
-  changed: 0,
+  changedAt: 0,
 })
 const createColumn = (name: string, isDate = false): DisplayColumn => ({
   type: 'cell',
@@ -32,8 +32,18 @@ it.each<[string, DisplayColumn, Cell, object]>([
     { type: 'chip', text: 'Failed', tone: 'bad' },
   ],
   ['shows Running as text if health is unknown', createColumn('Status'), 'Running', { type: 'text' }],
-  ['shows an unknown status as text', createColumn('Status'), 'Unrecognized', { type: 'text', text: 'Unrecognized', isFaint: false }],
-  ['shows a status in another column as text', createColumn('Reason'), 'Running', { type: 'text', text: 'Running' }],
+  [
+    'shows an unknown status as text',
+    createColumn('Status'),
+    'Unrecognized',
+    { type: 'text', text: 'Unrecognized', isFaint: false },
+  ],
+  [
+    'shows a status in another column as text',
+    createColumn('Reason'),
+    'Running',
+    { type: 'text', text: 'Running' },
+  ],
   ['dims a placeholder', createColumn('Node'), '<none>', { type: 'text', isFaint: true }],
   ['leaves a missing cell empty', createColumn('Node'), null, { type: 'text', text: '' }],
   ['shows zero as 0', createColumn('Restarts'), 0, { type: 'text', text: '0' }],

@@ -25,7 +25,7 @@ const row = (name: string, cells: Row['cells']): Row => ({
   cells,
   created: 0,
   deleting: false,
-  changed: 0,
+  changedAt: 0,
 })
 
 describe('getDisplayColumns', () => {
@@ -76,7 +76,8 @@ describe('fitWidths', () => {
     const first = fitWidths(
       displayColumns,
       [row('a-rather-long-name', ['shop', '', '1/1', 0])],
-      new Map(), getContextName,
+      new Map(),
+      getContextName,
     )
     const second = fitWidths(displayColumns, [row('b', ['shop', '', '1/1', 0])], first, getContextName)
     expect(second).toBe(first)

@@ -156,10 +156,10 @@ export function fitWidths(
   const next = new Map(previous)
   let hasChanged = false
   for (const column of columns) {
-    let characters = 0
+    let charCount = 0
     for (const row of rows)
-      characters = Math.max(characters, getColumnText(column, row, now, getContextName).length)
-    const width = Math.max(getMinWidth(column, characters), next.get(column.name) ?? 0)
+      charCount = Math.max(charCount, getColumnText(column, row, now, getContextName).length)
+    const width = Math.max(getMinWidth(column, charCount), next.get(column.name) ?? 0)
     if (width === next.get(column.name)) continue
     next.set(column.name, width)
     hasChanged = true
@@ -167,27 +167,27 @@ export function fitWidths(
   return hasChanged ? next : previous
 }
 
-function getMinWidth(column: DisplayColumn, characters: number): number {
+function getMinWidth(column: DisplayColumn, charCount: number): number {
   const limit =
     ('maxChars' in column ? column.maxChars : undefined) ??
     (column.type === 'context' ? maxTextChars : defaultMaxChars)
-  const content = getContentWidth(column, Math.min(characters, limit))
+  const content = getContentWidth(column, Math.min(charCount, limit))
   return Math.ceil(Math.max(content, column.name.length * sansCharWidth + sortArrowWidth) + padding)
 }
 
-function getContentWidth(column: DisplayColumn, characters: number): number {
+function getContentWidth(column: DisplayColumn, charCount: number): number {
   switch (column.type) {
     case 'name':
-      return characters * monoCharWidth + (column.hasIcon ? iconWidth : 0)
+      return charCount * monoCharWidth + (column.hasIcon ? iconWidth : 0)
     case 'metric':
       return column.hideSparkline === true ? plainMetricWidth : metricWidth
     case 'namespace':
     case 'context':
-      return characters * sansCharWidth
+      return charCount * sansCharWidth
     case 'cell':
       return column.isHealthColumn || isStatusColumn(column.name)
-        ? characters * chipCharWidth + chipExtraWidth
-        : characters * monoCharWidth
+        ? charCount * chipCharWidth + chipExtraWidth
+        : charCount * monoCharWidth
   }
 }
 

@@ -29,7 +29,7 @@ const row = (key: string): Row => ({
   cells: [],
   created: 0,
   deleting: false,
-  changed: 0,
+  changedAt: 0,
 })
 const createSnapshot = (...keys: string[]): TableSnapshot => ({
   ...emptySnapshot,

@@ -41,16 +41,16 @@ export function layOutColumns(
   const baseWidths = shrinkToFit(columns, preferredWidths, userWidths, availableWidth)
   const canGrow = columns.map(({ name }) => !userWidths.has(name))
   const widths = [...baseWidths]
-  let spare = availableWidth - sum(baseWidths)
+  let spareWidth = availableWidth - sum(baseWidths)
   const nameIndex = columns.findIndex(column => column.type === 'name' && !userWidths.has(column.name))
-  if (nameIndex >= 0 && spare > 0) {
-    const extra = Math.min(spare, (baseWidths[nameIndex] ?? 0) * nameGrowth)
+  if (nameIndex >= 0 && spareWidth > 0) {
+    const extra = Math.min(spareWidth, (baseWidths[nameIndex] ?? 0) * nameGrowth)
     widths[nameIndex] = (baseWidths[nameIndex] ?? 0) + extra
-    spare -= extra
+    spareWidth -= extra
   }
   const growableWidth = sum(widths.filter((_, index) => canGrow[index]))
-  if (spare > 0 && growableWidth > 0) {
-    const factor = 1 + spare / growableWidth
+  if (spareWidth > 0 && growableWidth > 0) {
+    const factor = 1 + spareWidth / growableWidth
     for (const [index, width] of widths.entries()) if (canGrow[index]) widths[index] = width * factor
   }
   const positions: ColumnPosition[] = []

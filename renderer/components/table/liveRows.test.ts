@@ -35,14 +35,15 @@ function setup() {
   const feed = new RowFeed(emptySnapshot, clock, snapshot => emitted.push(snapshot))
   let renderCount = 0
   feed.subscribe(() => renderCount++)
-  const set = (matching: number): void => feed.set({ ...emptySnapshot, isLoaded: true, matching, total: 9 })
-  return { emitted, feed, set, advance, shiftDate, getRenderCount: () => renderCount }
+  const setRowCount = (matching: number): void =>
+    feed.set({ ...emptySnapshot, isLoaded: true, matching, total: 9 })
+  return { emitted, feed, setRowCount, advance, shiftDate, getRenderCount: () => renderCount }
 }
 
 it('notifies subscribers of every change but throttles onChange', () => {
-  const { emitted, set, advance, getRenderCount } = setup()
+  const { emitted, setRowCount, advance, getRenderCount } = setup()
   for (let count = 1; count <= 100; count++) {
-    set(count)
+    setRowCount(count)
     advance(10)
   }
   expect(getRenderCount()).toBe(100)
@@ -50,31 +51,31 @@ it('notifies subscribers of every change but throttles onChange', () => {
 })
 
 it('keeps the same rate after the system clock is set back', () => {
-  const { emitted, set, advance, shiftDate } = setup()
-  set(1)
+  const { emitted, setRowCount, advance, shiftDate } = setup()
+  setRowCount(1)
   shiftDate(-3_600_000)
   const before = emitted.length
   for (let count = 2; count < 12; count++) {
-    set(count)
+    setRowCount(count)
     advance(250)
   }
   expect(emitted.length - before).toBe(10)
 })
 
 it('emits the final count after the throttle interval', () => {
-  const { emitted, set, advance } = setup()
-  set(1)
-  set(2)
-  set(3)
+  const { emitted, setRowCount, advance } = setup()
+  setRowCount(1)
+  setRowCount(2)
+  setRowCount(3)
   advance(250)
   expect(emitted.at(-1)?.matching).toBe(3)
 })
 
 it('emits significant changes immediately', () => {
-  const { emitted, set, feed } = setup()
-  set(1)
-  set(0)
-  set(5)
+  const { emitted, setRowCount, feed } = setup()
+  setRowCount(1)
+  setRowCount(0)
+  setRowCount(5)
   feed.set({ ...feed.current, columns: [] })
   feed.set({ ...feed.current, error: { kind: 'invalid', message: 'invalid selector' } })
   expect(emitted.map(({ matching, error }) => [matching, error === null])).toEqual([
@@ -87,8 +88,8 @@ it('emits significant changes immediately', () => {
 })
 
 it('exposes the latest rows through each emitted snapshot', () => {
-  const { emitted, set, feed } = setup()
-  set(1)
-  set(2)
+  const { emitted, setRowCount, feed } = setup()
+  setRowCount(1)
+  setRowCount(2)
   expect(emitted[0]?.live?.current).toBe(feed.current)
 })

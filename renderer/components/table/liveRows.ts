@@ -16,10 +16,10 @@ export class RowFeed implements LiveRows {
   #lastEmittedAt = Number.NEGATIVE_INFINITY
   #timer: Timer | null = null
 
-  constructor(empty: TableSnapshot, clock: Clock, onChange: (snapshot: TableSnapshot) => void) {
+  constructor(initial: TableSnapshot, clock: Clock, onChange: (snapshot: TableSnapshot) => void) {
     this.#clock = clock
     this.#onChange = onChange
-    this.#current = { ...empty, live: this }
+    this.#current = { ...initial, live: this }
     this.#lastEmitted = this.#current
   }
 

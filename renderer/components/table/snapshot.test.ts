@@ -11,14 +11,14 @@ const row = (key: string, text = key): Row => ({
   cells: [text],
   created: 0,
   deleting: false,
-  changed: 0,
+  changedAt: 0,
 })
 const frame = (start: number, keys: string[], rows: Row[]): TableFrame => ({
   columns: [{ name: 'Name', description: '', type: 'string', priority: 0 }],
   start,
   keys,
   rows,
-  matching: 100,
+  matchCount: 100,
   total: 200,
   sources: [],
   changesPerSecond: 0,

@@ -60,10 +60,10 @@ export class FrameMerger {
     const rows = frame.keys.map(key => this.#rows.get(key))
     this.#retainOnly(frame.keys)
     return {
-      columns: sameColumns(frame.columns, previous.columns) ? previous.columns : frame.columns,
+      columns: areSameColumns(frame.columns, previous.columns) ? previous.columns : frame.columns,
       start: frame.start,
       rows,
-      matching: frame.matching,
+      matching: frame.matchCount,
       total: frame.total,
       sources: frame.sources,
       changesPerSecond: frame.changesPerSecond,
@@ -89,7 +89,7 @@ export class FrameMerger {
 function isSameRow(a: Row, b: Row): boolean {
   return (
     a.uid === b.uid &&
-    a.changed === b.changed &&
+    a.changedAt === b.changedAt &&
     a.deleting === b.deleting &&
     a.health?.state === b.health?.state &&
     a.health?.reason === b.health?.reason &&
@@ -104,6 +104,6 @@ function isSameCell(a: Cell, b: Cell | undefined): boolean {
   return a.since === b.since && a.prefix === b.prefix && a.suffix === b.suffix
 }
 
-function sameColumns(a: readonly Column[], b: readonly Column[]): boolean {
+function areSameColumns(a: readonly Column[], b: readonly Column[]): boolean {
   return a.length === b.length && a.every((column, index) => column.name === b[index]?.name)
 }

@@ -15,14 +15,14 @@ const maxWindowSize = 500
  * direction.
  */
 export function planWindow(current: RowWindow, first: number, last: number, rowCount: number): RowWindow {
-  const visible = Math.max(1, last - first)
-  const margin = Math.ceil(visible / 2)
+  const visibleCount = Math.max(1, last - first)
+  const margin = Math.ceil(visibleCount / 2)
   const end = current.start + current.count
   const isCovered =
     (current.start === 0 || current.start <= first - margin) && (end >= rowCount || end >= last + margin)
   if (isCovered && current.start <= first && end >= Math.min(last, rowCount)) return current
-  const count = Math.min(maxWindowSize, Math.max(minWindowSize, visible * (1 + 2 * prefetchPages)))
+  const count = Math.min(maxWindowSize, Math.max(minWindowSize, visibleCount * (1 + 2 * prefetchPages)))
   const isDownward = first >= current.start
-  const rowsBefore = Math.floor((count - visible) * (isDownward ? 0.3 : 0.7))
+  const rowsBefore = Math.floor((count - visibleCount) * (isDownward ? 0.3 : 0.7))
   return { start: Math.max(0, first - rowsBefore), count }
 }

@@ -26,19 +26,19 @@ export function PathField(props: PathFieldProps) {
   const id = useId()
   const field = useRef<HTMLInputElement>(null)
   const [isOpen, setIsOpen] = useState(false)
-  const [active, setActive] = useState(-1)
+  const [activeIndex, setActiveIndex] = useState(-1)
   // Completions may be stale, so filter them against the current value.
   const suggestions = isOpen ? completions.filter(entry => entry.startsWith(value)) : []
   const accept = (entry: string) => {
     onChange(entry)
-    setActive(-1)
+    setActiveIndex(-1)
     setIsOpen(/[/\\]$/.test(entry))
     field.current?.focus()
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const selected = suggestions[active]
-    if (event.key === 'ArrowDown') setActive(Math.min(active + 1, suggestions.length - 1))
-    else if (event.key === 'ArrowUp') setActive(Math.max(active - 1, -1))
+    const selected = suggestions[activeIndex]
+    if (event.key === 'ArrowDown') setActiveIndex(Math.min(activeIndex + 1, suggestions.length - 1))
+    else if (event.key === 'ArrowUp') setActiveIndex(Math.max(activeIndex - 1, -1))
     else if (event.key === 'Enter' && !event.ctrlKey && !event.metaKey)
       selected === undefined ? onSubmit() : accept(selected)
     else if (event.key === 'Tab' && !event.shiftKey && canComplete(value, suggestions, selected)) {
@@ -53,8 +53,8 @@ export function PathField(props: PathFieldProps) {
     event.preventDefault()
   }
   useEffect(() => {
-    if (active >= 0) document.getElementById(`${id}${active}`)?.scrollIntoView({ block: 'nearest' })
-  }, [id, active])
+    if (activeIndex >= 0) document.getElementById(`${id}${activeIndex}`)?.scrollIntoView({ block: 'nearest' })
+  }, [id, activeIndex])
   return (
     <div className={styles.field} data-compact={isCompact ? '' : undefined}>
       <label htmlFor={id} className={styles.label}>
@@ -68,7 +68,7 @@ export function PathField(props: PathFieldProps) {
         aria-expanded={suggestions.length > 0}
         aria-controls={suggestions.length > 0 ? `${id}list` : undefined}
         aria-autocomplete="list"
-        aria-activedescendant={active >= 0 ? `${id}${active}` : undefined}
+        aria-activedescendant={activeIndex >= 0 ? `${id}${activeIndex}` : undefined}
         aria-invalid={error !== undefined ? true : undefined}
         aria-describedby={error === undefined ? undefined : `${id}e`}
         placeholder={props.placeholder}
@@ -79,7 +79,7 @@ export function PathField(props: PathFieldProps) {
         value={value}
         onChange={event => {
           onChange(event.target.value)
-          setActive(-1)
+          setActiveIndex(-1)
           setIsOpen(true)
         }}
         onKeyDown={onKeyDown}
@@ -98,9 +98,9 @@ export function PathField(props: PathFieldProps) {
               key={entry}
               id={`${id}${index}`}
               role="option"
-              aria-selected={index === active}
+              aria-selected={index === activeIndex}
               tabIndex={-1}
-              className={`${styles.completion} ${index === active ? styles.active : ''}`}
+              className={`${styles.completion} ${index === activeIndex ? styles.active : ''}`}
               onMouseDown={event => event.preventDefault()}
               onClick={() => accept(entry)}
               onKeyDown={onKeyDown}

@@ -26,10 +26,10 @@ export function searchOptions(
   const ranked = options
     .map(option => ({
       option,
-      exact: getExactRank(option, text.trim()),
+      exactRank: getExactRank(option, text.trim()),
       score: scoreMatch({ title: option.label, aliases: option.aliases, detail: option.detail }, text),
     }))
-    .filter(({ exact, score }) => exact + score > 0)
-    .sort((a, b) => b.exact - a.exact || b.score - a.score)
-  return { matches: ranked.map(({ option }) => option), isExact: (ranked[0]?.exact ?? 0) > 0 }
+    .filter(({ exactRank, score }) => exactRank + score > 0)
+    .sort((a, b) => b.exactRank - a.exactRank || b.score - a.score)
+  return { matches: ranked.map(({ option }) => option), isExact: (ranked[0]?.exactRank ?? 0) > 0 }
 }

@@ -17,7 +17,7 @@ export function createFieldHints(getSchema: SchemaLookup, getCelHints: () => Cel
   return [
     autocompletion({
       override: [
-        context => completeExpression(context, getSchema, getCelHints()) ?? complete(context, getSchema),
+        context => completeExpression(context, getSchema, getCelHints()) ?? completeField(context, getSchema),
       ],
       icons: false,
     }),
@@ -54,7 +54,7 @@ function completeExpression(
   return null
 }
 
-function complete(
+function completeField(
   { state, pos, explicit }: CompletionContext,
   getSchema: SchemaLookup,
 ): CompletionResult | null {

@@ -74,12 +74,12 @@ export class ManifestView extends TextEditor {
     this.#validator = new ManifestValidator(options.loadSchema, result => this.#onValidated(result))
     this.#lineEnding = lineEnding
     this.view.dispatch({
-      effects: [StateEffect.appendConfig.of(this.#extensions()), setMixedEndings.of(exceptions)],
+      effects: [StateEffect.appendConfig.of(this.#createExtensions()), setMixedEndings.of(exceptions)],
     })
     this.#validator.validate(options.text)
   }
 
-  #extensions(): Extension {
+  #createExtensions(): Extension {
     const { label, placeholder: hint, isReadOnly } = this.#options
     return [
       this.#editable.of(EditorState.readOnly.of(isReadOnly)),

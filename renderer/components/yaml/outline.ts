@@ -50,27 +50,27 @@ function unquote(key: string): string {
 export function getLineContext(lines: Lines, lineNumber: number, column: number): LineContext {
   const path: string[] = []
   const current = parseLine(lines.line(lineNumber))
-  let keyLimit = column
-  let dashLimit = column
+  let keyColumnLimit = column
+  let dashColumnLimit = column
   for (const dash of current.dashes.filter(i => i < column).reverse()) {
     path.unshift('[]')
-    keyLimit = dash + 1
-    dashLimit = dash
+    keyColumnLimit = dash + 1
+    dashColumnLimit = dash
   }
-  for (let i = lineNumber - 1; i >= 1 && (keyLimit > 0 || dashLimit > 0); i--) {
+  for (let i = lineNumber - 1; i >= 1 && (keyColumnLimit > 0 || dashColumnLimit > 0); i--) {
     const text = lines.line(i)
     if (isSeparator(text)) break
     const { dashes, column: start, key, value } = parseLine(text)
-    if (key !== null && start < keyLimit && opensBlock(value)) {
+    if (key !== null && start < keyColumnLimit && opensBlock(value)) {
       path.unshift(key)
-      keyLimit = start
-      dashLimit = start
+      keyColumnLimit = start
+      dashColumnLimit = start
     }
     for (const dash of [...dashes].reverse()) {
-      if (dash >= dashLimit) continue
+      if (dash >= dashColumnLimit) continue
       path.unshift('[]')
-      keyLimit = dash + 1
-      dashLimit = dash
+      keyColumnLimit = dash + 1
+      dashColumnLimit = dash
     }
   }
   return { path, siblings: findSiblings(lines, lineNumber, column), ...findKind(lines, lineNumber) }

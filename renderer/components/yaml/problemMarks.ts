@@ -84,16 +84,16 @@ class Marker extends GutterMarker {
 }
 
 function createProblemState(problems: readonly ProblemRange[], text: Text): ProblemState {
-  const lines = new Map<number, ProblemSeverity>()
+  const severityByLine = new Map<number, ProblemSeverity>()
   const ranges = problems.flatMap(({ severity, from, to }) => {
     const start = text.lineAt(from).from
-    const existing = lines.get(start)
+    const existing = severityByLine.get(start)
     if (existing === undefined || severityOrder.indexOf(severity) > severityOrder.indexOf(existing))
-      lines.set(start, severity)
+      severityByLine.set(start, severity)
     const mark = Decoration.mark({ class: `problem ${severityClasses[severity]}` })
     return from < to ? [mark.range(from, to)] : []
   })
-  const gutterMarks = [...lines].map(([start, severity]) => new Marker(severity).range(start))
+  const gutterMarks = [...severityByLine].map(([start, severity]) => new Marker(severity).range(start))
   return {
     problems,
     decorations: Decoration.set(ranges, true),

@@ -48,7 +48,7 @@ function suggestFields(context: LineContext, column: number, getSchema: SchemaLo
   const node = findSchemaNode(context, getSchema)
   if (node === null)
     return path.length === 0 ? topLevelFields.filter(({ label }) => !siblings.includes(label)) : []
-  return node.names
+  return node.propertyNames
     .filter(name => !siblings.includes(name))
     .map(name => toFieldSuggestion(name, node, column))
 }
@@ -65,7 +65,7 @@ function toFieldSuggestion(name: string, parent: FieldSchema, column: number): S
   const indent = ' '.repeat(column)
   const blockText = node?.type === 'array' ? `${name}:\n${indent}- ` : `${name}:\n${indent}  `
   const isBlock =
-    node !== null && (node.type === 'array' || (node.type === 'object' && node.names.length > 0))
+    node !== null && (node.type === 'array' || (node.type === 'object' && node.propertyNames.length > 0))
   return {
     label: name,
     text: isBlock ? blockText : `${name}: `,

@@ -8,11 +8,11 @@ import { computeReplacement } from './replacement.ts'
 export class TextEditor {
   protected readonly view: EditorView
   readonly #appearance = new Compartment()
-  #isSetting = false
+  #isSilent = false
 
   constructor(parent: HTMLElement, doc: string, extensions: Extension, onChange?: (text: string) => void) {
     const listener = EditorView.updateListener.of(update => {
-      if (update.docChanged && !this.#isSetting) onChange?.(this.text)
+      if (update.docChanged && !this.#isSilent) onChange?.(this.text)
     })
     const state = EditorState.create({ doc, extensions: [this.#appearance.of([]), listener, extensions] })
     this.view = new EditorView({ parent, state })
@@ -29,9 +29,9 @@ export class TextEditor {
 
   /** Changes the document without calling `onChange`. */
   protected dispatchSilently(spec: TransactionSpec): void {
-    this.#isSetting = true
+    this.#isSilent = true
     this.view.dispatch(spec)
-    this.#isSetting = false
+    this.#isSilent = false
   }
 
   applySettings(settings: EditorSettings): void {

@@ -43,14 +43,14 @@ interface AccessViewProps extends ContextProps {
 }
 
 /** The Access view, with tabs for RBAC queries, escalation risks and flow control. */
-export function AccessView({ context, place }: AccessViewProps): ReactNode {
-  const query = toQuery(place)
+export function AccessView({ context, place: params }: AccessViewProps): ReactNode {
+  const query = toQuery(params)
   const { value, error } = useStream('access.view', { context, query }, { updateWith: 'query' })
   const isCurrent =
     value !== null &&
     Object.entries(query).every(([key, field]) => value.query[key as keyof AccessQuery] === field)
   const onChange = (changes: Partial<AccessParams>): void =>
-    navigate(addressOf.access(context, { ...place, ...changes }), { replace: changes.tab === undefined })
+    navigate(addressOf.access(context, { ...params, ...changes }), { replace: changes.tab === undefined })
   const sources = value?.sources ?? []
   const malformed = query.type === 'flow' ? [] : (value?.malformed ?? [])
   const isIncomplete = error !== null || malformed.length > 0 || sources.some(({ state }) => state !== 'live')
@@ -67,10 +67,7 @@ export function AccessView({ context, place }: AccessViewProps): ReactNode {
       >
         <div className={styles.panel}>
           {query.type !== 'risks' && (
-            <QueryBar
-              {...{ context, params: place, query, onChange }}
-              subjects={value?.subjects ?? noSubjects}
-            />
+            <QueryBar {...{ context, params, query, onChange }} subjects={value?.subjects ?? noSubjects} />
           )}
           {value !== null && (
             <SourceBanners context={context} sources={isFromReview ? [] : sources} error={error} />
@@ -83,7 +80,7 @@ export function AccessView({ context, place }: AccessViewProps): ReactNode {
           ) : typeof result === 'string' ? (
             <EmptyState title={result} />
           ) : (
-            <TabContent {...{ context, params: place, onChange, result, isIncomplete, query }} />
+            <TabContent {...{ context, params, onChange, result, isIncomplete, query }} />
           )}
         </div>
       </Tabs>

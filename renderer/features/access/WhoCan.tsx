@@ -65,7 +65,7 @@ export function WhoCan({
   ]
   const [showDefaults, setShowDefaults] = useState(false)
   const [activeKey, setActiveKey] = useState<string | null>(null)
-  const onActive = useCallback((row: LocalRow | null) => setActiveKey(row?.key ?? null), [])
+  const onActiveChange = useCallback((row: LocalRow | null) => setActiveKey(row?.key ?? null), [])
   const defaultCount = subjects.filter(({ isDefault }) => isDefault).length
   const includeDefaults = showDefaults || defaultCount === subjects.length
   const visibleSubjects = useMemo(
@@ -117,7 +117,7 @@ export function WhoCan({
         first={
           <LocalTable
             label="Subjects"
-            {...{ context, columns, rows, reveal, onActiveChange: onActive }}
+            {...{ context, columns, rows, reveal, onActiveChange }}
             initialSort={{ column: 'Name', descending: false }}
             onOpen={({ key }) => showPermissions(findSubject(key))}
           />

@@ -38,8 +38,8 @@ it('shows only the verbs that a RoleBinding can allow on a cluster-scoped resour
     ['shop', '*', 'nodes'],
     ['shop', 'impersonate', 'users'],
   )
-  const served = ['namespaces', 'nodes'].map(resource => ({ group: '', resource, namespaced: false }))
-  const { rows, verbs } = buildPermissionGrid([result], served as ResourceInfo[])
+  const resources = ['namespaces', 'nodes'].map(resource => ({ group: '', resource, namespaced: false }))
+  const { rows, verbs } = buildPermissionGrid([result], resources as ResourceInfo[])
   expect(
     rows.map(row => [row.title, verbs.filter(verb => findAllowingRules(result, row, verb).length > 0)]),
   ).toEqual([['namespaces', ['get', 'update', 'patch', 'delete']]])

@@ -12,16 +12,16 @@ interface Selection<Filter> {
  * @param linkedKey the row that the URL selects: null if it does not exist, undefined if none is selected
  */
 export function useLinkedSelection<Filter>(
-  linked: string | null | undefined,
+  linkedKey: string | null | undefined,
   noFilter: Filter,
   baseUrl: string,
 ): readonly [Selection<Filter>, (change: Partial<Selection<Filter>>) => void] {
   const [local, setLocal] = useState<Selection<Filter>>({ filter: noFilter, selectedKey: null })
-  const current = linked === undefined ? local : { filter: noFilter, selectedKey: linked }
+  const current = linkedKey === undefined ? local : { filter: noFilter, selectedKey: linkedKey }
   const change = (patch: Partial<Selection<Filter>>): void => {
-    if (linked !== undefined && patch.selectedKey === linked) return
-    setLocal(previous => ({ ...(linked === undefined ? previous : current), ...patch }))
-    if (linked !== undefined) navigate(baseUrl, { replace: true })
+    if (linkedKey !== undefined && patch.selectedKey === linkedKey) return
+    setLocal(previous => ({ ...(linkedKey === undefined ? previous : current), ...patch }))
+    if (linkedKey !== undefined) navigate(baseUrl, { replace: true })
   }
   return [current, change]
 }

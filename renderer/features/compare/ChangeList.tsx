@@ -8,7 +8,7 @@ const columns = ['Path', 'Before', 'After', 'Managed by']
 
 /** Renders the result of `buildChangeRows`. Long paths wrap, because they often differ only at the end. */
 export function ChangeList({ rows }: { readonly rows: readonly (readonly string[])[] }) {
-  const head = (
+  const header = (
     <div role="row" className={styles.changeHeader}>
       {columns.map(name => (
         <span key={name} role="columnheader">
@@ -18,7 +18,7 @@ export function ChangeList({ rows }: { readonly rows: readonly (readonly string[
     </div>
   )
   return (
-    <LineTable label="Changes by path" count={rows.length} changes={[...rows.keys()]} header={head}>
+    <LineTable label="Changes by path" count={rows.length} changes={[...rows.keys()]} header={header}>
       {index => (
         <span className={styles.change} role="presentation">
           {columns.map((name, columnIndex) => (

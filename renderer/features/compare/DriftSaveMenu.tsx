@@ -19,7 +19,7 @@ type Format = (typeof formats)[number]['id']
 
 /** A menu that saves the comparison to a file or copies it to the clipboard. */
 export function DriftSaveMenu({ id }: { readonly id: string }) {
-  const [saving, setSaving] = useState<Format | null>(null)
+  const [saveFormat, setSaveFormat] = useState<Format | null>(null)
   const copy = () =>
     engine
       .call('compare.exportDrift', { id, format: 'patch' })
@@ -30,15 +30,15 @@ export function DriftSaveMenu({ id }: { readonly id: string }) {
         label="Save comparison"
         trigger={<DropdownButton>Save</DropdownButton>}
         entries={[
-          ...formats.map(format => ({ ...format, run: () => setSaving(format.id) })),
+          ...formats.map(format => ({ ...format, run: () => setSaveFormat(format.id) })),
           { id: 'copy', label: 'Copy diff', icon: <Icon name="copy" />, run: () => void copy() },
         ]}
       />
-      {saving !== null && (
+      {saveFormat !== null && (
         <SaveInFolder
           title="Save comparison"
-          {...createSaveProps(folder => engine.call('compare.saveDrift', { id, format: saving, folder }))}
-          onClose={() => setSaving(null)}
+          {...createSaveProps(folder => engine.call('compare.saveDrift', { id, format: saveFormat, folder }))}
+          onClose={() => setSaveFormat(null)}
         />
       )}
     </>

@@ -104,7 +104,7 @@ function Result({
 function formatProgress(value: KindComparison | null): string {
   return value === null
     ? ''
-    : `Loaded ${value.read.before.toLocaleString('en')} objects from the first context and ${value.read.after.toLocaleString('en')} from the second`
+    : `Loaded ${value.loadedCounts.before.toLocaleString('en')} objects from the first context and ${value.loadedCounts.after.toLocaleString('en')} from the second`
 }
 
 const columns = [

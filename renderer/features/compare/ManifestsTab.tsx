@@ -76,7 +76,7 @@ function Result({ context, path }: { readonly context: ContextId; readonly path:
     return isSlow ? (
       <EmptyState
         title={value?.phase === 'comparing' ? 'Running dry run…' : 'Loading manifests…'}
-        detail={value === null || value.files === 0 ? '' : pluralize(value.files, 'file')}
+        detail={value === null || value.fileCount === 0 ? '' : pluralize(value.fileCount, 'file')}
       />
     ) : null
   if (value.rows.length === 0)

@@ -32,21 +32,21 @@ export function ContextDetails({ selection }: { readonly selection: ContextActio
   }
   const { entry, session, open } = selection
   const isOpen = session !== undefined && session.phase !== 'closed'
-  const state = getContextStatus(entry, session)
-  const origin = { kubeconfig: null, sample: 'sample', snapshot: 'snapshot, read-only' }[entry.origin]
+  const status = getContextStatus(entry, session)
+  const originLabel = { kubeconfig: null, sample: 'sample', snapshot: 'snapshot, read-only' }[entry.origin]
   return (
     <aside className={styles.details} aria-label="Context details" data-context-color={entry.color}>
       <div className="spaced-column">
         <h2 className={styles.title}>{entry.label}</h2>
         <div className={styles.chips}>
-          {origin !== null && <Chip>{origin}</Chip>}
+          {originLabel !== null && <Chip>{originLabel}</Chip>}
           {entry.isReadOnly && (
             <Chip>
               <Icon name="lock" /> read-only
             </Chip>
           )}
           {entry.isCurrent && <Chip>current</Chip>}
-          {state !== null && entry.problem === undefined && <Chip tone={state.tone}>{state.text}</Chip>}
+          {status !== null && entry.problem === undefined && <Chip tone={status.tone}>{status.text}</Chip>}
         </div>
       </div>
       <div className="button-row">

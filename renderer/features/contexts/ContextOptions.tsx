@@ -13,18 +13,20 @@ import {
   setDefaultNamespaces,
 } from './contextActions.ts'
 
-const colors = Array.from({ length: 12 }, (_, index) => index)
+const colorIndexes = Array.from({ length: 12 }, (_, index) => index)
 
 /** The settings of one context. Changes take effect immediately. */
 export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
   const settings = useSettings()
   if (settings === null) return null
-  const pattern = settings.protectedContexts.find(candidate => matchesContextName(candidate, entry.name))
+  const readOnlyPattern = settings.protectedContexts.find(candidate =>
+    matchesContextName(candidate, entry.name),
+  )
   return (
     <div className="column gap-3">
       <AliasField key={entry.id} entry={entry} alias={ownValue(settings.contextAliases, entry.id) ?? ''} />
       <ColorPicker entry={entry} selected={ownValue(settings.colours, entry.id) ?? null} />
-      {entry.origin === 'kubeconfig' && <ReadOnlyOption entry={entry} pattern={pattern} />}
+      {entry.origin === 'kubeconfig' && <ReadOnlyOption entry={entry} pattern={readOnlyPattern} />}
       <DefaultNamespaces entry={entry} />
       {settings.consents.includes(entry.id) && (
         <div className={styles.option}>
@@ -77,7 +79,7 @@ function ColorPicker({ entry, selected }: ColorPickerProps) {
     <fieldset className={styles.option}>
       <legend className={styles.label}>Color</legend>
       <div className="button-row gap-1">
-        {colors.map(color => (
+        {colorIndexes.map(color => (
           <label key={color} className={styles.swatch} data-context-color={color}>
             <input
               type="radio"

@@ -37,7 +37,7 @@ export function ContextTable({
   const sessions = useSessions()
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const [sort, setSort] = useState<Sort>({ column: 'Name', descending: false })
-  const [key, setKey] = useState<string>()
+  const [selectedId, setSelectedId] = useState<string>()
   const [menu, setMenu] = useState<RowMenuRequest | null>(null)
   const [settingsId, setSettingsId] = useState<string | null>(null)
   const { snapshot, entries } = useRows(list, filter, sort)
@@ -53,7 +53,7 @@ export function ContextTable({
     if (entry !== undefined) opener.open(entry)
   }
   if (snapshot.matching === 0) return <NoContexts hasFilter={filter !== ''} onClear={() => onFilter('')} />
-  const selected = entries.get(key ?? '')
+  const selected = entries.get(selectedId ?? '')
   const settingsEntry = entries.get(settingsId ?? '')
   const menuEntry = entries.get(menu?.row.key ?? '')
   const actionOptions = (entry: ContextEntry) => ({
@@ -80,7 +80,7 @@ export function ContextTable({
               onSort={setSort}
               onOpen={open}
               onCursorChange={({ row }) => {
-                setKey(row?.key)
+                setSelectedId(row?.key)
                 onSelectionChange(row !== undefined)
               }}
               onMenu={setMenu}

@@ -5,13 +5,13 @@ import styles from './Contexts.module.css'
 
 /** Shows a banner for each kubeconfig file that could not be read. */
 export function FileProblems({ files }: { readonly files: readonly KubeconfigFile[] }) {
-  const broken = files
+  const unreadableFiles = files
     // A missing default kubeconfig is not an error.
     .filter(({ problem, from }) => problem !== undefined && !(from === 'default' && problem.kind === 'gone'))
-  if (broken.length === 0) return null
+  if (unreadableFiles.length === 0) return null
   return (
     <ScrollGroup className={styles.problems} aria-label="Unreadable files">
-      {broken.map(file => (
+      {unreadableFiles.map(file => (
         <Banner
           key={file.path}
           tone="warning"

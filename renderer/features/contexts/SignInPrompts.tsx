@@ -8,8 +8,8 @@ import type { OutputPart, RunningSignIn } from '#shared/ipc/index.ts'
 import styles from './SignInPrompts.module.css'
 
 /** Delay the prompt, because most plugin runs return a cached token almost immediately. */
-const outputDelayMs = 300
-const silentDelayMs = 3000
+const delayWithOutputMs = 300
+const delayWithoutOutputMs = 3000
 
 /** A panel for each running exec plugin. Not modal: other contexts stay usable during a sign-in. */
 export function SignInPrompts() {
@@ -27,8 +27,8 @@ export function SignInPrompts() {
 }
 
 function DelayedPrompt({ signIn }: { readonly signIn: RunningSignIn }) {
-  const isDue = useDelay(signIn.output.length > 0 ? outputDelayMs : silentDelayMs)
-  return isDue ? <Prompt signIn={signIn} /> : null
+  const isVisible = useDelay(signIn.output.length > 0 ? delayWithOutputMs : delayWithoutOutputMs)
+  return isVisible ? <Prompt signIn={signIn} /> : null
 }
 
 interface PromptProps {

@@ -71,7 +71,7 @@ interface LoadingProgressProps {
 }
 
 function LoadingProgress({ entry, status }: LoadingProgressProps) {
-  const { files, objects, bytes, bytesTotal } = status
+  const { fileCount, objectCount, bytes, bytesTotal } = status
   const size =
     bytesTotal === null ? formatFileSize(bytes) : `${formatFileSize(bytes)} of ${formatFileSize(bytesTotal)}`
   return (
@@ -85,7 +85,7 @@ function LoadingProgress({ entry, status }: LoadingProgressProps) {
             max={1}
             {...(bytesTotal === null || bytesTotal === 0 ? {} : { value: Math.min(1, bytes / bytesTotal) })}
           />
-          <span>{`${pluralize(files, 'file')} · ${pluralize(objects, 'object')} · ${size}`}</span>
+          <span>{`${pluralize(fileCount, 'file')} · ${pluralize(objectCount, 'object')} · ${size}`}</span>
         </div>
       }
       actions={<Button onPress={() => closeContext(entry.id)}>Cancel</Button>}

@@ -90,13 +90,13 @@ export function revokeConsent(context: ContextId): void {
 }
 
 export function setContextAlias(context: ContextId, alias: string): void {
-  const { [context]: _before, ...others } = currentSettings()?.contextAliases ?? {}
+  const { [context]: _removed, ...others } = currentSettings()?.contextAliases ?? {}
   saveSettings({ contextAliases: alias === '' ? others : { ...others, [context]: alias } })
 }
 
 /** @param color null derives the color from the context name */
 export function setContextColor(context: ContextId, color: number | null): void {
-  const { [context]: _before, ...others } = currentSettings()?.colours ?? {}
+  const { [context]: _removed, ...others } = currentSettings()?.colours ?? {}
   saveSettings({ colours: color === null ? others : { ...others, [context]: color } })
 }
 

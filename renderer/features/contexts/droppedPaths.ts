@@ -5,8 +5,8 @@ interface DropData {
 
 /** Returns the absolute paths of dropped files, omitting any that the host does not expose. */
 export function getDroppedPaths(data: DropData, getPath: (file: File) => string): readonly string[] {
-  const uris = data.getData('text/uri-list').split(/\r?\n/).map(fileUriToPath)
-  return [...new Set([...[...data.files].map(getPath), ...uris])].filter(path => path !== '')
+  const uriPaths = data.getData('text/uri-list').split(/\r?\n/).map(fileUriToPath)
+  return [...new Set([...[...data.files].map(getPath), ...uriPaths])].filter(path => path !== '')
 }
 
 /** Some applications provide `file:` URIs when dragging, which works in any browser. */

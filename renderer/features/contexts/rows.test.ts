@@ -118,6 +118,8 @@ it('labels an exec plugin with its command', () => {
 })
 
 it('truncates a long path from the start', () => {
-  expect(truncatePath('/home/alice/projects/clusters/prod/teams/shop/config')).toBe('…/prod/teams/shop/config')
+  expect(truncatePath('/home/alice/projects/clusters/prod/teams/shop/config')).toBe(
+    '…/prod/teams/shop/config',
+  )
   expect(truncatePath('/home/me/config')).toBe('/home/me/config')
 })

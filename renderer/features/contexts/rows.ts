@@ -128,11 +128,11 @@ export function buildContextRows(
       : sort.column === 'Last opened'
         ? a.created - b.created
         : collator.compare(String(a.cells[columnIndex] ?? ''), String(b.cells[columnIndex] ?? ''))
-  const samples = new Set(entries.filter(({ origin }) => origin === 'sample').map(({ id }) => id))
-  const isSample = (row: Row) => Number(samples.has(row.key))
+  const sampleIds = new Set(entries.filter(({ origin }) => origin === 'sample').map(({ id }) => id))
+  const sortGroup = (row: Row) => Number(sampleIds.has(row.key))
   rows.sort(
     (a, b) =>
-      isSample(a) - isSample(b) ||
+      sortGroup(a) - sortGroup(b) ||
       (sort.descending ? compare(b, a) : compare(a, b)) ||
       collator.compare(a.name, b.name),
   )
@@ -192,6 +192,6 @@ function toRow(entry: ContextEntry, session: SessionState | undefined): Row {
     ],
     created: lastOpened,
     deleting: false,
-    changed: 0,
+    changedAt: 0,
   }
 }

@@ -6,7 +6,7 @@ const createSnapshot = (files: readonly string[], problemCount = files.length): 
   context: 'c',
   name: 'must-gather',
   paths: ['/d'],
-  status: { phase: 'ready', files: 340, objects: 1, kinds: 1, resources: [], newest: 0 },
+  status: { phase: 'ready', fileCount: 340, objectCount: 1, kindCount: 1, resources: [], latestTimestamp: 0 },
   problems: files.map(file => ({ file, line: 3, message: 'invalid YAML' })),
   problemCount,
 })

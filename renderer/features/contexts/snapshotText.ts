@@ -20,14 +20,14 @@ export function summarizeProblems({ status, problems, problemCount }: Snapshot):
     return problemCount === 1
       ? '1 object appears more than once with different content'
       : `${integerFormat.format(problemCount)} objects appear more than once with different content`
-  const files = new Set(readErrors.map(problem => problem.file)).size
+  const fileCount = new Set(readErrors.map(problem => problem.file)).size
   // If the list is truncated, the number of affected files is unknown.
   if (problems.length < problemCount)
     return `${integerFormat.format(problemCount)} problems occurred while loading the snapshot`
   const totalSuffix =
-    status.phase === 'ready' ? ` of ${integerFormat.format(Math.max(files, status.files))}` : ''
-  const noun = totalSuffix === '' && files === 1 ? 'file' : 'files'
-  return `${integerFormat.format(files)}${totalSuffix} ${noun} could not be read completely`
+    status.phase === 'ready' ? ` of ${integerFormat.format(Math.max(fileCount, status.fileCount))}` : ''
+  const noun = totalSuffix === '' && fileCount === 1 ? 'file' : 'files'
+  return `${integerFormat.format(fileCount)}${totalSuffix} ${noun} could not be read completely`
 }
 
 export function hasOnlyDuplicates({ problems, problemCount }: Snapshot): boolean {

@@ -22,32 +22,36 @@ const maxVisibleLines = 600
 
 /** A live view of the application log. */
 export function LogTab({ isOpen }: { readonly isOpen: boolean }) {
-  const live = useLog(isOpen)
-  const [paused, setPaused] = useState<LogState | null>(null)
+  const liveLog = useLog(isOpen)
+  const [pausedLog, setPausedLog] = useState<LogState | null>(null)
   const [filter, setFilter] = useState<LogFilter>({ text: '', level: 'debug', context: '' })
-  const { lines, missed } = paused ?? live
+  const { lines, missed } = pausedLog ?? liveLog
   const matching = filterLogLines(lines, useDeferredValue(filter))
   const visible = matching.slice(-maxVisibleLines)
   const newLineCount =
-    paused === null ? 0 : live.lines.filter(({ id }) => id > (paused.lines.at(-1)?.id ?? 0)).length
+    pausedLog === null ? 0 : liveLog.lines.filter(({ id }) => id > (pausedLog.lines.at(-1)?.id ?? 0)).length
   return (
     <div className="fill-column">
       <LogToolbar
-        lines={live.lines}
+        lines={liveLog.lines}
         filter={filter}
         onFilter={setFilter}
-        newLineCount={paused === null ? null : newLineCount}
-        onTogglePause={() => setPaused(paused === null ? live : null)}
+        newLineCount={pausedLog === null ? null : newLineCount}
+        onTogglePause={() => setPausedLog(pausedLog === null ? liveLog : null)}
         onCopy={() => void copyText(matching.map(formatLogLine).join('\n'), `${matching.length} lines`)}
       />
-      {live.error !== null && <Banner tone="bad">{live.error.message}</Banner>}
+      {liveLog.error !== null && <Banner tone="bad">{liveLog.error.message}</Banner>}
       {missed > 0 && (
         <Banner tone="unknown">{`${missed} lines arrived too fast to display. They are in the log file.`}</Banner>
       )}
       {visible.length === 0 ? (
         <NoLines hasLines={lines.length > 0} />
       ) : (
-        <LogList lines={visible} isFollowing={paused === null} omitted={matching.length - visible.length} />
+        <LogList
+          lines={visible}
+          isFollowing={pausedLog === null}
+          omitted={matching.length - visible.length}
+        />
       )}
       <LogFileFooter />
     </div>

@@ -18,9 +18,9 @@ import { Operations, Requests, Streams } from './RequestTables.tsx'
 export function RequestsTab({ isOpen }: { readonly isOpen: boolean }) {
   const [selected, setSelected] = useState<string | null>(null)
   const stream = useStream('diagnostics.timings', isOpen ? { context: selected } : null)
-  const latest = useLastLoaded(stream.value)
-  if (latest === null) return null
-  const { contexts } = latest
+  const timings = useLastLoaded(stream.value)
+  if (timings === null) return null
+  const { contexts } = timings
   const context = selected ?? (contexts.findLast(({ isOpen }) => isOpen) ?? contexts.at(-1))?.context ?? null
   // The first response lists the contexts. Select the most recent one to load its details.
   if (selected === null && context !== null) setSelected(context)
@@ -28,11 +28,11 @@ export function RequestsTab({ isOpen }: { readonly isOpen: boolean }) {
     <div className="fill-column">
       {stream.error !== null && <Banner tone="bad">{stream.error.message}</Banner>}
       <div className={styles.scroll}>
-        <ProcessSummary stats={latest.process} />
+        <ProcessSummary stats={timings.process} />
         {context === null ? (
           <EmptyState title="No requests yet" detail="Open a context to see its API requests." />
         ) : (
-          <Detail timings={latest} context={context} onSelect={setSelected} />
+          <ContextRequests timings={timings} context={context} onSelect={setSelected} />
         )}
       </div>
     </div>
@@ -63,13 +63,13 @@ function ProcessSummary({ stats }: { readonly stats: ProcessStats }) {
   )
 }
 
-interface DetailProps {
+interface ContextRequestsProps {
   readonly timings: Timings
   readonly context: string
   readonly onSelect: (context: string) => void
 }
 
-function Detail({ timings, context, onSelect }: DetailProps) {
+function ContextRequests({ timings, context, onSelect }: ContextRequestsProps) {
   const getContextName = useContextLabels()
   const { detail } = timings
   const options = timings.contexts.map(entry => ({

@@ -62,7 +62,7 @@ function SaveForm({ preview, onRefresh }: SaveFormProps) {
   const [folder, setFolder] = useState(preview.folder)
   const [savedPath, setSavedPath] = useState<string | null>(null)
   const { run, isBusy, error } = useAction(() => setSavedPath(null))
-  const write = async () => {
+  const save = async () => {
     const { path } = await engine.call('diagnostics.writeBundle', { id: preview.id, folder })
     setSavedPath(path)
     announce(`Saved ${path}`)
@@ -77,12 +77,12 @@ function SaveForm({ preview, onRefresh }: SaveFormProps) {
             value={folder}
             isMono
             onChange={setFolder}
-            onSubmit={() => run(write)}
+            onSubmit={() => run(save)}
             description={`File name: ${preview.fileName}`}
           />
         </div>
         {isDesktop() && <Button onPress={browse}>Choose…</Button>}
-        <Button variant="primary" isDisabled={isBusy || folder.trim() === ''} onPress={() => run(write)}>
+        <Button variant="primary" isDisabled={isBusy || folder.trim() === ''} onPress={() => run(save)}>
           Save bundle
         </Button>
         <Button onPress={onRefresh}>Refresh</Button>
@@ -107,7 +107,7 @@ function SaveForm({ preview, onRefresh }: SaveFormProps) {
 function Contents({ preview }: { readonly preview: BundlePreview }) {
   const [selected, setSelected] = useState(preview.files[0]?.name ?? '')
   const file = preview.files.find(({ name }) => name === selected)
-  const text = useCall('diagnostics.bundleFile', { id: preview.id, name: selected })
+  const fileCall = useCall('diagnostics.bundleFile', { id: preview.id, name: selected })
   return (
     <div className={styles.contents}>
       <ul className={styles.files} aria-label="Bundle files">
@@ -129,8 +129,8 @@ function Contents({ preview }: { readonly preview: BundlePreview }) {
         ))}
       </ul>
       <ScrollRegion className={styles.preview} aria-label={`Content of ${file?.name ?? 'the file'}`}>
-        {text.error !== null && <p role="alert">{text.error.message}</p>}
-        {text.value !== null && <PreviewText text={text.value} />}
+        {fileCall.error !== null && <p role="alert">{fileCall.error.message}</p>}
+        {fileCall.value !== null && <PreviewText text={fileCall.value} />}
       </ScrollRegion>
     </div>
   )

@@ -12,11 +12,11 @@ export interface LogState {
 export const emptyLog: LogState = { lines: [], missed: 0 }
 
 /** Appends a frame's new lines, skipping duplicates and trimming to the log's capacity. */
-export function appendFrame(log: LogState, { lines, missed, capacity }: LogFrame): LogState {
+export function appendFrame(log: LogState, { lines, missedCount, capacity }: LogFrame): LogState {
   const lastId = log.lines.at(-1)?.id ?? 0
   const newLines = lines.filter(({ id }) => id > lastId)
-  if (newLines.length === 0 && missed === 0) return log
-  return { lines: [...log.lines, ...newLines].slice(-capacity), missed: log.missed + missed }
+  if (newLines.length === 0 && missedCount === 0) return log
+  return { lines: [...log.lines, ...newLines].slice(-capacity), missed: log.missed + missedCount }
 }
 
 export interface LogFilter {

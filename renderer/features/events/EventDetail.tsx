@@ -20,7 +20,7 @@ export function EventDetail({ context, group }: EventDetailProps) {
     subject,
     message,
     source,
-    events,
+    eventCount,
     count,
     firstSeen,
     lastSeen,
@@ -51,8 +51,8 @@ export function EventDetail({ context, group }: EventDetailProps) {
           { term: 'Last seen', description: <Timestamp time={lastSeen} /> },
           { term: 'First seen', description: <Timestamp time={firstSeen} /> },
           { term: 'Count', description: count.toLocaleString() },
-          ...(events > 1
-            ? [{ term: 'Events', description: `${events.toLocaleString()} similar events` }]
+          ...(eventCount > 1
+            ? [{ term: 'Events', description: `${eventCount.toLocaleString()} similar events` }]
             : []),
           ...(source === '' ? [] : [{ term: 'Reported by', description: source }]),
         ]}

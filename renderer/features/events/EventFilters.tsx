@@ -13,7 +13,7 @@ export interface EventFiltersProps {
 
 /** Filters events by type, reason, kind, namespace and text. */
 export function EventFilters({ events, filter, onFilterChange }: EventFiltersProps) {
-  const warningCount = events.types.find(({ value }) => value === 'Warning')?.groups ?? 0
+  const warningCount = events.types.find(({ value }) => value === 'Warning')?.groupCount ?? 0
   const isWarningsOnly = filter.types.length === 1 && filter.types[0] === 'Warning'
   const facetFields = [
     ['Type', 'types'],
@@ -47,7 +47,7 @@ export function EventFilters({ events, filter, onFilterChange }: EventFiltersPro
         />
       </div>
       <p className="hint-text regular" role="status">
-        {`Showing ${events.matching.toLocaleString()} of ${events.total.toLocaleString()} rows (grouped from ${events.events.toLocaleString()} events)`}
+        {`Showing ${events.matchCount.toLocaleString()} of ${events.total.toLocaleString()} rows (grouped from ${events.eventCount.toLocaleString()} events)`}
       </p>
     </div>
   )
@@ -56,5 +56,8 @@ export function EventFilters({ events, filter, onFilterChange }: EventFiltersPro
 function toOptions(facets: readonly EventFacet[]) {
   return facets
     .filter(({ value }) => value !== '')
-    .map(({ value, groups }) => ({ id: value, label: `${visibleText(value)} · ${groups.toLocaleString()}` }))
+    .map(({ value, groupCount }) => ({
+      id: value,
+      label: `${visibleText(value)} · ${groupCount.toLocaleString()}`,
+    }))
 }

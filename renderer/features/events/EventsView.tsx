@@ -57,36 +57,36 @@ export function EventsView({ context }: ContextProps) {
 type EventsProps = ContextProps & EventFiltersProps
 
 function Page({ context, events, filter, onFilterChange }: EventsProps) {
-  const name = useContextEntry(context)?.label ?? context
-  const [active, setActive] = useState<string | null>(null)
+  const contextName = useContextEntry(context)?.label ?? context
+  const [activeId, setActiveId] = useState<string | null>(null)
   const isWide = useMinWidth(wideLayoutWidth)
-  const group = events.groups.find(({ id }) => id === active) ?? null
+  const group = events.groups.find(({ id }) => id === activeId) ?? null
   const detail = group === null ? null : <EventDetail context={context} group={group} />
   return (
     <div className={styles.view}>
-      <h1 className="visually-hidden">{`Events of ${name}`}</h1>
+      <h1 className="visually-hidden">{`Events of ${contextName}`}</h1>
       <EventFilters events={events} filter={filter} onFilterChange={onFilterChange} />
       <EventNotes events={events} />
       <SplitPane
         direction={isWide ? 'columns' : 'rows'}
         label="Resize details pane"
         initialPercent={isWide ? 26 : 30}
-        first={<EventTable context={context} events={events} onActiveChange={setActive} />}
+        first={<EventTable context={context} events={events} onActiveChange={setActiveId} />}
         second={detail}
       />
     </div>
   )
 }
 
-function EventNotes({ events: { source, groups, matching, omitted } }: Pick<EventsProps, 'events'>) {
-  const isTruncated = matching > groups.length
+function EventNotes({ events: { source, groups, matchCount, omitted } }: Pick<EventsProps, 'events'>) {
+  const isTruncated = matchCount > groups.length
   if (source.state === 'live' && source.error === null && !isTruncated && omitted === 0) return null
   return (
     <div className={styles.notes}>
       <SourceNotes sources={[source]} />
       {isTruncated && (
         <p className={styles.note}>
-          {`Showing the newest ${groups.length.toLocaleString()} of ${matching.toLocaleString()} rows. Use a filter to find the others.`}
+          {`Showing the newest ${groups.length.toLocaleString()} of ${matchCount.toLocaleString()} rows. Use a filter to find the others.`}
         </p>
       )}
       {omitted > 0 && (
@@ -105,7 +105,7 @@ interface EventTableProps extends Pick<EventsProps, 'context' | 'events'> {
 
 function EventTable({ context, events, onActiveChange }: EventTableProps) {
   const rows = useMemo(() => events.groups.map(toRow), [events.groups])
-  const isWide = useMinWidth(1400)
+  const fitsAllColumns = useMinWidth(1400)
   const open = ({ key }: LocalRow) => {
     const subject = events.groups.find(({ id }) => id === key)?.subject ?? null
     if (subject !== null) navigate(addressOf.object(context, subject, 'events'))
@@ -115,7 +115,7 @@ function EventTable({ context, events, onActiveChange }: EventTableProps) {
     <LocalTable
       label="Events"
       context={context}
-      columns={isWide ? columns : narrowColumns}
+      columns={fitsAllColumns ? columns : narrowColumns}
       rows={rows}
       initialSort={newestFirst}
       onOpen={open}

@@ -72,13 +72,15 @@ function getFieldError({ name }: ApiParameter, draft: DraftCall): string | undef
 
 /** Expanded by default, so that the available parameters are easy to discover. */
 function Query({ parameters, draft }: ParametersProps) {
-  const setCount = parameters.filter(({ name }) => draft.values(name).some(value => value !== '')).length
+  const filledCount = parameters.filter(({ name }) => draft.values(name).some(value => value !== '')).length
   const [isOpen, setIsOpen] = useState(true)
   return (
     <Section
       title="Query"
       aside={
-        setCount === 0 ? pluralize(parameters.length, 'parameter') : `${setCount} of ${parameters.length} set`
+        filledCount === 0
+          ? pluralize(parameters.length, 'parameter')
+          : `${filledCount} of ${parameters.length} set`
       }
       actions={
         <Button variant="quiet" isPressed={isOpen} onPress={() => setIsOpen(!isOpen)}>

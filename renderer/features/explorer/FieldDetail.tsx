@@ -16,13 +16,13 @@ import type { ContextKindRef } from './kindRef.ts'
 
 interface FieldDetailProps {
   readonly kindRef: ContextKindRef
-  readonly path: string
+  readonly fieldKey: string
 }
 
 /** Shows the schema of a field, or of the kind itself if `fieldKey` is empty. */
-export function FieldDetail({ kindRef, path: key }: FieldDetailProps) {
+export function FieldDetail({ kindRef, fieldKey }: FieldDetailProps) {
   const { context, group, version, kind } = kindRef
-  const path = [...parseFieldKey(key)]
+  const path = [...parseFieldKey(fieldKey)]
   const { value, error } = useCall('explorer.fields', { context, group, version, kind, path })
   const versions = useCall('explorer.fieldVersions', { context, group, kind, path }).value
   if (error !== null) return <EmptyState tone="warning" title="Field not found" detail={error.message} />

@@ -10,15 +10,19 @@ import { useDraftCall } from './useDraftCall.ts'
 import { useRequestSender } from './useRequestSender.ts'
 
 interface OperationPanelProps extends ContextProps {
-  readonly operation: string
+  readonly operationId: string
 }
 
 /** Shows an operation's form, request preview and response. */
-export function OperationPanel({ context, operation: id }: OperationPanelProps) {
-  const { value: operation, error, refetch } = useCall('explorer.operation', { context, operation: id })
-  const draft = useDraftCall(context, id)
+export function OperationPanel({ context, operationId }: OperationPanelProps) {
+  const {
+    value: operation,
+    error,
+    refetch,
+  } = useCall('explorer.operation', { context, operation: operationId })
+  const draft = useDraftCall(context, operationId)
   const sender = useRequestSender(draft.call)
-  const [reveal, setReveal] = useState(false)
+  const [revealSecrets, setRevealSecrets] = useState(false)
   const isWide = useMinWidth(1500)
   const isSlow = useDelay(300)
   if (error !== null)
@@ -33,7 +37,7 @@ export function OperationPanel({ context, operation: id }: OperationPanelProps) 
   if (operation === null) return isSlow ? <EmptyState title="Loading…" /> : null
   const { preview } = draft
   const send =
-    preview === null || preview.problems.length > 0 ? null : () => sender.send(preview.route, reveal)
+    preview === null || preview.problems.length > 0 ? null : () => sender.send(preview.route, revealSecrets)
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
     event.preventDefault()
@@ -43,7 +47,7 @@ export function OperationPanel({ context, operation: id }: OperationPanelProps) 
   return (
     <article
       className={`scroll-area column ${isWide ? styles.panelWide : ''}`}
-      aria-label={id}
+      aria-label={operationId}
       onKeyDownCapture={onKeyDown}
     >
       <div className={styles.form}>
@@ -52,8 +56,8 @@ export function OperationPanel({ context, operation: id }: OperationPanelProps) 
           preview={preview}
           sender={sender}
           onSend={send}
-          reveal={reveal}
-          onReveal={setReveal}
+          reveal={revealSecrets}
+          onReveal={setRevealSecrets}
         />
         {operation.documentation !== '' && <p className={styles.text}>{operation.documentation}</p>}
         <CallForm context={context} operation={operation} draft={draft} />

@@ -40,7 +40,7 @@ export function OperationsTab({ context, operation, onNavigate }: OperationsTabP
             detail="Build an API request, copy it as a curl or kubectl command, and see the response. Requests that change the cluster open for review first."
           />
         ) : (
-          <OperationPanel key={operation} context={context} operation={operation} />
+          <OperationPanel key={operation} context={context} operationId={operation} />
         )
       }
     />
@@ -58,23 +58,23 @@ const noOperations: readonly ApiOperationSummary[] = []
 function Operations({ catalog, selectedId, onSelect }: OperationsProps) {
   const operations = catalog?.operations ?? noOperations
   const [filter, setFilter] = useState('')
-  const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map())
+  const [expandOverrides, setExpandOverrides] = useState<ReadonlyMap<string, boolean>>(new Map())
   const matches = useMemo(() => filterOperations(operations, filter), [operations, filter])
   const expanded = useMemo(() => {
     const selected = operations.find(({ id }) => id === selectedId)
-    const open = new Set(selected === undefined ? [] : getAncestorIds(selected))
-    for (const [id, isOpen] of toggled) {
-      if (isOpen) open.add(id)
-      else open.delete(id)
+    const ids = new Set(selected === undefined ? [] : getAncestorIds(selected))
+    for (const [id, isOpen] of expandOverrides) {
+      if (isOpen) ids.add(id)
+      else ids.delete(id)
     }
-    return open
-  }, [operations, selectedId, toggled])
+    return ids
+  }, [operations, selectedId, expandOverrides])
   const isSearch = filter.trim() !== ''
   const rows = useMemo(
     () => (isSearch ? buildSearchRows(matches, selectedId) : buildTreeRows(operations, expanded, selectedId)),
     [isSearch, matches, operations, expanded, selectedId],
   )
-  const toggle = (id: string) => setToggled(new Map([...toggled, [id, !expanded.has(id)]]))
+  const toggle = (id: string) => setExpandOverrides(new Map([...expandOverrides, [id, !expanded.has(id)]]))
   return (
     <section className="fill-column" aria-label="Operations">
       <div className={styles.filter}>
@@ -130,7 +130,10 @@ function buildTreeRows(
   return buildOperationRows(operations, expanded).map(node =>
     node.type === 'group'
       ? {
-          id: node.id, level: node.level, isExpanded: node.isExpanded, isSelected: false,
+          id: node.id,
+          level: node.level,
+          isExpanded: node.isExpanded,
+          isSelected: false,
           content: (
             <>
               <span className="break-anywhere">{node.title}</span>
@@ -157,7 +160,9 @@ function buildSearchRows(matches: readonly ApiOperationSummary[], selectedId: st
 
 function toRow(operation: ApiOperationSummary, level: number, selectedId: string): TreeRow {
   return {
-    id: operation.id, level, isSelected: operation.id === selectedId,
+    id: operation.id,
+    level,
+    isSelected: operation.id === selectedId,
     content: (
       <>
         <MethodMark method={operation.method} />

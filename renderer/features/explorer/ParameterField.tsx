@@ -24,7 +24,7 @@ export function ParameterField({ parameter, values, problem, onChange }: Paramet
         <Field parameter={parameter} values={values} problem={problem} onChange={onChange} />
       </div>
       <div className={styles.parameterText}>
-        <span className="faint-text block">{typeText(parameter)}</span>
+        <span className="faint-text block">{describeType(parameter)}</span>
         <span className={styles.documentation}>
           {isLong && !isExpanded ? `${documentation.slice(0, previewLength).trimEnd()}…` : documentation}
         </span>
@@ -42,7 +42,7 @@ export function ParameterField({ parameter, values, problem, onChange }: Paramet
   )
 }
 
-function typeText({ type, isRequired, isRepeated }: ApiParameter): string {
+function describeType({ type, isRequired, isRepeated }: ApiParameter): string {
   return [type, isRequired ? 'required' : '', isRepeated ? 'one per line' : '']
     .filter(part => part !== '')
     .join(', ')

@@ -13,7 +13,7 @@ import styles from './Explorer.module.css'
 import { MethodMark } from './MethodMark.tsx'
 import type { RequestSender } from './useRequestSender.ts'
 
-interface RequestProps {
+interface RequestHeaderProps {
   readonly operation: ApiOperation
   readonly preview: RequestPreview | null
   readonly sender: RequestSender
@@ -24,7 +24,7 @@ interface RequestProps {
 }
 
 /** A sticky header with the method, the path and the send button. */
-export function RequestHeader({ operation, preview, sender, onSend, reveal, onReveal }: RequestProps) {
+export function RequestHeader({ operation, preview, sender, onSend, reveal, onReveal }: RequestHeaderProps) {
   const isSecret = operation.group === '' && operation.resource === 'secrets'
   const route = preview?.route ?? 'read'
   return (

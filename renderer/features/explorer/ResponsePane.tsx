@@ -59,7 +59,7 @@ function Content({ sender }: ResponsePaneProps) {
     case 'stream':
       return <StreamResponse frame={state.frame} entries={state.entries} />
     case 'channel':
-      return <ChannelResponse frame={state.frame} messages={state.messages} onInput={state.input} />
+      return <ChannelResponse frame={state.frame} messages={state.messages} onInput={state.sendInput} />
     default:
       return assertNever(state)
   }
@@ -109,7 +109,7 @@ function ResponseDetails({ response }: { readonly response: ApiCallResponse }) {
 function Body({ response }: { readonly response: ApiCallResponse }) {
   const [format, setFormat] = useState('')
   const table = useMemo(() => (response.format === 'json' ? parseTable(response.body) : null), [response])
-  const text = useMemo(() => bodyText(response, format), [response, format])
+  const text = useMemo(() => formatBody(response, format), [response, format])
   const formats = [
     ...(table === null ? [] : [{ id: 'table', title: 'Table' }]),
     ...(response.format === 'json'
@@ -156,7 +156,7 @@ function Body({ response }: { readonly response: ApiCallResponse }) {
   )
 }
 
-function bodyText(response: ApiCallResponse, format: string): string {
+function formatBody(response: ApiCallResponse, format: string): string {
   if (response.format !== 'json') return response.body
   return format === 'json' ? prettyPrintJson(response.body) : (jsonToYaml(response.body) ?? response.body)
 }

@@ -123,7 +123,7 @@ function KindSchemaView({ kindRef, versions, path, onNavigate }: KindSchemaViewP
       }
       second={
         <div className={styles.detail}>
-          <FieldDetail kindRef={kindRef} path={path} />
+          <FieldDetail kindRef={kindRef} fieldKey={path} />
           {versions.length > 1 && <VersionDifferences kindRef={kindRef} versions={versions} />}
         </div>
       }

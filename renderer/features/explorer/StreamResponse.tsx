@@ -25,10 +25,10 @@ const maxLiveEntries = 200
 
 /** Lists a stream's entries, newest first. Pausing freezes the list. */
 export function StreamResponse({ frame, entries }: StreamResponseProps) {
-  const [paused, setPaused] = useState<readonly ApiStreamEntry[] | null>(null)
+  const [pausedEntries, setPausedEntries] = useState<readonly ApiStreamEntry[] | null>(null)
   const [expanded, setExpanded] = useState<ApiStreamEntry | null>(null)
-  const visible = paused ?? entries
-  const newCount = paused === null ? 0 : frame.total - (paused.at(-1)?.seq ?? -1) - 1
+  const visible = pausedEntries ?? entries
+  const newCount = pausedEntries === null ? 0 : frame.total - (pausedEntries.at(-1)?.seq ?? -1) - 1
   const { phase, total, skipped, status, error } = frame
   return (
     <Section
@@ -37,10 +37,10 @@ export function StreamResponse({ frame, entries }: StreamResponseProps) {
       actions={
         <Button
           variant="quiet"
-          isPressed={paused !== null}
-          onPress={() => setPaused(paused === null ? entries : null)}
+          isPressed={pausedEntries !== null}
+          onPress={() => setPausedEntries(pausedEntries === null ? entries : null)}
         >
-          {paused === null ? 'Pause' : newCount > 0 ? `Resume (${newCount} new)` : 'Resume'}
+          {pausedEntries === null ? 'Pause' : newCount > 0 ? `Resume (${newCount} new)` : 'Resume'}
         </Button>
       }
     >
@@ -65,7 +65,7 @@ export function StreamResponse({ frame, entries }: StreamResponseProps) {
       {total === 0 && phase === 'open' && <EmptyState title="No data yet" />}
       <ol className="column" aria-label="Stream entries, newest first">
         {visible
-          .slice(paused === null ? -maxLiveEntries : 0)
+          .slice(pausedEntries === null ? -maxLiveEntries : 0)
           .toReversed()
           .map(entry => (
             <li key={entry.seq}>

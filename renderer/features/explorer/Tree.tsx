@@ -24,10 +24,10 @@ export interface TreeProps {
 /** A tree with a roving tabindex that follows the ARIA Authoring Practices keyboard pattern. */
 export function Tree({ label, rows, onToggle, onSelect }: TreeProps) {
   const container = useRef<HTMLDivElement>(null)
-  const [focused, setFocused] = useState('')
+  const [focusedId, setFocusedId] = useState('')
   const shouldFocus = useRef(false)
-  const activeIndex = Math.max(0, findActiveIndex(rows, focused))
-  const current = rows[activeIndex]
+  const activeIndex = Math.max(0, findActiveIndex(rows, focusedId))
+  const activeRow = rows[activeIndex]
   useEffect(() => {
     if (!shouldFocus.current) return
     shouldFocus.current = false
@@ -36,23 +36,23 @@ export function Tree({ label, rows, onToggle, onSelect }: TreeProps) {
   const focus = (row: TreeRow | undefined) => {
     if (row === undefined) return
     shouldFocus.current = true
-    setFocused(row.id)
+    setFocusedId(row.id)
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    if (current === undefined || event.ctrlKey || event.metaKey || event.altKey) return
-    const parent = rows.slice(0, activeIndex).findLast(row => row.level < current.level)
+    if (activeRow === undefined || event.ctrlKey || event.metaKey || event.altKey) return
+    const parent = rows.slice(0, activeIndex).findLast(row => row.level < activeRow.level)
     const next = rows[activeIndex + 1]
     const targets = {
       ArrowDown: next,
       ArrowUp: rows[activeIndex - 1],
       Home: rows[0],
       End: rows.at(-1),
-      ArrowRight: current.isExpanded ? next : undefined,
+      ArrowRight: activeRow.isExpanded ? next : undefined,
       ArrowLeft: parent,
     }
-    const toggleKey = current.isExpanded ? 'ArrowLeft' : 'ArrowRight'
-    if (event.key === 'Enter' || event.key === ' ') activate(current)
-    else if (event.key === toggleKey && current.isExpanded !== undefined) onToggle(current.id)
+    const toggleKey = activeRow.isExpanded ? 'ArrowLeft' : 'ArrowRight'
+    if (event.key === 'Enter' || event.key === ' ') activate(activeRow)
+    else if (event.key === toggleKey && activeRow.isExpanded !== undefined) onToggle(activeRow.id)
     else if (event.key in targets) focus(ownValue(targets, event.key))
     else return
     event.preventDefault()
@@ -74,7 +74,7 @@ export function Tree({ label, rows, onToggle, onSelect }: TreeProps) {
           tabIndex={index === activeIndex ? 0 : -1}
           className={`${styles.row} ${row.isSelected ? styles.selected : ''}`}
           style={{ paddingInlineStart: `calc(var(--space-2) + ${(row.level - 1) * 14}px)` }}
-          onFocus={() => setFocused(row.id)}
+          onFocus={() => setFocusedId(row.id)}
           onClick={() => activate(row)}
         >
           <span className={styles.mark} aria-hidden="true">

@@ -15,12 +15,12 @@ const tones = { added: 'good', removed: 'bad', changed: 'warning' } as const
 /** Lists the fields that were added, removed or changed between two versions of a kind. */
 export function VersionDifferences({ kindRef, versions }: VersionDifferencesProps) {
   const { context, group, version, kind } = kindRef
-  const others = versions.filter(candidate => candidate !== version)
+  const otherVersions = versions.filter(candidate => candidate !== version)
   const [selected, setSelected] = useState('')
-  const other = others.includes(selected) ? selected : ''
+  const baseVersion = otherVersions.includes(selected) ? selected : ''
   const { value, error, isLoading } = useCall(
     'explorer.compareVersions',
-    other === '' ? null : { context, group, kind, from: other, to: version },
+    baseVersion === '' ? null : { context, group, kind, from: baseVersion, to: version },
   )
   return (
     <Section
@@ -28,8 +28,8 @@ export function VersionDifferences({ kindRef, versions }: VersionDifferencesProp
       actions={
         <Select
           label="Version"
-          options={[{ id: '', label: 'none' }, ...others.map(id => ({ id, label: id }))]}
-          value={other}
+          options={[{ id: '', label: 'none' }, ...otherVersions.map(id => ({ id, label: id }))]}
+          value={baseVersion}
           onChange={setSelected}
         />
       }
@@ -37,10 +37,10 @@ export function VersionDifferences({ kindRef, versions }: VersionDifferencesProp
       {error !== null && <p className="error-text">{error.message}</p>}
       {isLoading && <p className="caption-text">Comparing…</p>}
       {value?.length === 0 && (
-        <p className="caption-text">{`${version} and ${other} have the same fields.`}</p>
+        <p className="caption-text">{`${version} and ${baseVersion} have the same fields.`}</p>
       )}
       {value !== null && value.length > 0 && (
-        <ul className={styles.differences} aria-label={`Differences between ${version} and ${other}`}>
+        <ul className={styles.differences} aria-label={`Differences between ${version} and ${baseVersion}`}>
           {value.map(({ path, change, detail }) => (
             <li key={`${change} ${path.join('.')}`}>
               <Chip tone={tones[change]}>{change}</Chip>

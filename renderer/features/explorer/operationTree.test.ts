@@ -18,20 +18,32 @@ const operation = (id: string, overrides: Partial<ApiOperationSummary> = {}): Ap
 const health = operation('GET /healthz')
 const pods = operation('GET /api/v1/pods', { version: 'v1', resource: 'pods', kind: 'Pod', action: 'list' })
 const log = operation('GET /api/v1/namespaces/{namespace}/pods/{name}/log', {
-  version: 'v1', resource: 'pods', subresource: 'log', kind: 'Pod', action: 'get',
+  version: 'v1',
+  resource: 'pods',
+  subresource: 'log',
+  kind: 'Pod',
+  action: 'get',
 })
 const patchDeployment = operation('PATCH /apis/apps/v1/x', {
-  group: 'apps', version: 'v1', resource: 'deployments', kind: 'Deployment', action: 'patch',
+  group: 'apps',
+  version: 'v1',
+  resource: 'deployments',
+  kind: 'Deployment',
+  action: 'patch',
 })
-const all = [patchDeployment, log, pods, health]
+const operations = [patchDeployment, log, pods, health]
 
 it('lists collapsed groups with Server first and the core group second', () => {
-  expect(buildOperationRows(all, new Set()).map(({ id }) => id)).toEqual(['Server', 'core/v1', 'apps/v1'])
+  expect(buildOperationRows(operations, new Set()).map(({ id }) => id)).toEqual([
+    'Server',
+    'core/v1',
+    'apps/v1',
+  ])
 })
 
 it('shows an operation when its ancestors are expanded', () => {
-  for (const target of all) {
-    const rows = buildOperationRows(all, new Set(getAncestorIds(target)))
+  for (const target of operations) {
+    const rows = buildOperationRows(operations, new Set(getAncestorIds(target)))
     expect(rows.map(({ id }) => id)).toContain(target.id)
   }
 })
@@ -42,5 +54,5 @@ it.each([
   ['apps/v1', [patchDeployment]],
   ['nonexistent', []],
 ])('matches every term of “%s”', (filter, expected) => {
-  expect(filterOperations(all, filter)).toEqual(expected)
+  expect(filterOperations(operations, filter)).toEqual(expected)
 })

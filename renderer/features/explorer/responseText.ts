@@ -27,12 +27,12 @@ export function parseTable(text: string): ParsedTable | null {
   if (!isMapping(value) || value.kind !== 'Table' || !Array.isArray(value.columnDefinitions)) return null
   const columns = value.columnDefinitions.map(column => (isMapping(column) ? String(column.name) : ''))
   const rows = (Array.isArray(value.rows) ? value.rows : []).map(row =>
-    isMapping(row) && Array.isArray(row.cells) ? row.cells.map(cellText) : [],
+    isMapping(row) && Array.isArray(row.cells) ? row.cells.map(formatCell) : [],
   )
   return { columns, rows }
 }
 
-function cellText(value: unknown): string {
+function formatCell(value: unknown): string {
   return value === null || value === undefined
     ? ''
     : typeof value === 'string'

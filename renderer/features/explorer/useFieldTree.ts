@@ -21,12 +21,12 @@ export function useFieldTree(
   { context, group, version, kind }: ContextKindRef,
   selectedKey: string,
 ): FieldTree {
-  const [loaded, setLoaded] = useState<ReadonlyMap<string, SchemaFieldDetails>>(new Map())
+  const [fieldsByKey, setFieldsByKey] = useState<ReadonlyMap<string, SchemaFieldDetails>>(new Map())
   const [expanded, setExpanded] = useState<ReadonlySet<string>>(
     () => new Set([rootKey, ...getAncestorKeys(selectedKey)]),
   )
   const [error, setError] = useState<AppErrorBody | null>(null)
-  const pendingKeys = [...expanded].filter(key => !loaded.has(key)).join('\n')
+  const pendingKeys = [...expanded].filter(key => !fieldsByKey.has(key)).join('\n')
   useEffect(() => {
     if (pendingKeys === '') return
     const controller = new AbortController()
@@ -42,18 +42,21 @@ export function useFieldTree(
     Promise.allSettled(requests).then(settled => {
       if (controller.signal.aborted) return
       const succeeded = settled.flatMap(result => (result.status === 'fulfilled' ? [result.value] : []))
-      const failed = settled.find(result => result.status === 'rejected')
-      setLoaded(previous => new Map([...previous, ...succeeded]))
-      if (failed === undefined) return
+      const failure = settled.find(result => result.status === 'rejected')
+      setFieldsByKey(previous => new Map([...previous, ...succeeded]))
+      if (failure === undefined) return
       // Collapse fields that failed to load, so that they are not requested repeatedly.
       const failedKeys = new Set(pendingKeys.split('\n')).difference(new Map(succeeded))
       setExpanded(previous => previous.difference(failedKeys))
-      if (pendingKeys.split('\n').includes(rootKey)) setError(errorBody(failed.reason))
-      else announce(errorBody(failed.reason).message)
+      if (pendingKeys.split('\n').includes(rootKey)) setError(errorBody(failure.reason))
+      else announce(errorBody(failure.reason).message)
     })
     return () => controller.abort()
   }, [context, group, version, kind, pendingKeys])
-  const rows = useMemo(() => buildRows(loaded, expanded, selectedKey), [loaded, expanded, selectedKey])
+  const rows = useMemo(
+    () => buildRows(fieldsByKey, expanded, selectedKey),
+    [fieldsByKey, expanded, selectedKey],
+  )
   const toggle = (id: string) => setExpanded(previous => previous.symmetricDifference(new Set([id])))
   return { rows, error, toggle }
 }
@@ -62,16 +65,16 @@ export function useFieldTree(
 function getAncestorKeys(selectedKey: string): readonly string[] {
   const path = parseFieldKey(selectedKey)
   return path
-    .map((_step, index) => toFieldKey(path.slice(0, index)))
+    .map((_segment, index) => toFieldKey(path.slice(0, index)))
     .filter(key => !/(?:^|\.)(?:\[\]|\{\})$/.test(key))
 }
 
 function buildRows(
-  loaded: ReadonlyMap<string, SchemaFieldDetails>,
+  fieldsByKey: ReadonlyMap<string, SchemaFieldDetails>,
   expanded: ReadonlySet<string>,
   selectedKey: string,
 ): readonly TreeRow[] {
-  const root = loaded.get(rootKey)
+  const root = fieldsByKey.get(rootKey)
   if (root === undefined) return []
   const rows: TreeRow[] = []
   const add = (field: SchemaField, level: number): void => {
@@ -81,7 +84,7 @@ function buildRows(
     const content = createElement(FieldSummary, { field })
     rows.push({ id, level, isSelected, content, ...(field.hasFields ? { isExpanded } : {}) })
     if (!isExpanded) return
-    for (const child of loaded.get(id)?.fields ?? []) add(child, level + 1)
+    for (const child of fieldsByKey.get(id)?.fields ?? []) add(child, level + 1)
   }
   for (const field of root.fields) add(field, 1)
   return rows

@@ -28,7 +28,7 @@ export type ResponseState =
       readonly type: 'channel'
       readonly frame: Omit<ChannelFrame, 'messages'>
       readonly messages: ChannelFrame['messages']
-      readonly input: (text: string) => void
+      readonly sendInput: (text: string) => void
     }
   | { readonly type: 'planned' }
 
@@ -100,7 +100,7 @@ function startCall(
     let buffer: ChannelFrame['messages'] = []
     const onValue = ({ messages, ...frame }: ChannelFrame) => {
       buffer = [...buffer, ...messages].slice(-maxBufferedEntries)
-      onFrame({ type: 'channel', frame, messages: buffer, input: text => stream.update({ input: text }) })
+      onFrame({ type: 'channel', frame, messages: buffer, sendInput: text => stream.update({ input: text }) })
     }
     const stream = engine.openStream('explorer.channel', call, { value: onValue, end: onEnd })
     return stream.close

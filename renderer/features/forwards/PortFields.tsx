@@ -29,7 +29,7 @@ export function PortFields({
     })
   const updateCustomPort = (patch: Partial<Draft['custom']>) =>
     onChange({ ...draft, custom: { ...draft.custom, ...patch } })
-  const firstSelected = draft.ports.findIndex(({ isSelected }) => isSelected)
+  const firstSelectedIndex = draft.ports.findIndex(({ isSelected }) => isSelected)
   return (
     <fieldset className="spaced-column plain-fieldset small">
       <legend className="visually-hidden">Ports</legend>
@@ -60,7 +60,7 @@ export function PortFields({
                 onChange={next => updatePort(index, { local: next, isSelected: true })}
                 onSubmit={onSubmit}
                 error={problems.localPorts.get(index)}
-                autoFocus={index === firstSelected}
+                autoFocus={index === firstSelectedIndex}
                 isMono
               />
             )}
@@ -99,14 +99,13 @@ export function PortFields({
 type Port = ForwardChoices['ports'][number]
 
 /** `asked` is the port number or name to request, and `remote` is the Pod port it resolves to. */
-function formatPortName({ asked: requested, name, remote }: Port): string {
-  if (name !== '' && name !== requested) return `${requested} ${name}`
-  return name === '' || remote === 0 ? requested : `${remote} ${name}`
+function formatPortName({ asked, name, remote }: Port): string {
+  if (name !== '' && name !== asked) return `${asked} ${name}`
+  return name === '' || remote === 0 ? asked : `${remote} ${name}`
 }
 
-function describePort({ protocol, container, remote, asked: requested, name }: Port): string {
+function describePort({ protocol, container, remote, asked, name }: Port): string {
   if (protocol !== 'TCP') return `${protocol} cannot be forwarded`
-  const targetPort =
-    remote !== 0 && String(remote) !== requested && name !== requested ? `target port ${remote}` : ''
+  const targetPort = remote !== 0 && String(remote) !== asked && name !== asked ? `target port ${remote}` : ''
   return [targetPort, container === '' ? '' : `in ${container}`].filter(part => part !== '').join(', ')
 }

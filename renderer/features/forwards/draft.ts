@@ -17,11 +17,11 @@ export interface Draft {
 
 /** Preselects the first TCP port, so that the user only has to press Enter. */
 export function createDraft({ ports }: Pick<ForwardChoices, 'ports'>): Draft {
-  const first = ports.findIndex(({ protocol }) => protocol === 'TCP')
+  const firstTcpIndex = ports.findIndex(({ protocol }) => protocol === 'TCP')
   return {
     ports: ports.map(({ asked, local }, index) => ({
       requested: asked,
-      isSelected: index === first,
+      isSelected: index === firstTcpIndex,
       local: local === 0 ? '' : String(local),
     })),
     custom: { remote: '', local: '' },

@@ -38,7 +38,7 @@ export function ChangesTab({ context, revision, reveal, revisions }: ChangesTabP
         />
         {value !== null && (
           <span className="note-text">
-            {`${pluralize(value.changes.length, 'change')}, ${pluralize(value.unchangedObjects, 'unchanged object')}`}
+            {`${pluralize(value.changes.length, 'change')}, ${pluralize(value.unchangedCount, 'unchanged object')}`}
           </span>
         )}
       </div>

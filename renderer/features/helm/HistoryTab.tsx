@@ -9,13 +9,13 @@ import { StatusChip } from './status.tsx'
 
 interface HistoryTabProps extends ContextProps {
   readonly revisions: readonly HelmRevision[]
-  readonly onChanges: (revision: number) => void
+  readonly onShowDiff: (revision: number) => void
 }
 
-export function HistoryTab({ context, revisions, onChanges }: HistoryTabProps): ReactNode {
+export function HistoryTab({ context, revisions, onShowDiff }: HistoryTabProps): ReactNode {
   const columns: DataColumn<HelmRevision>[] = [
     { title: 'Revision', cell: row => row.revision },
-    { title: 'Updated', cell: row => row.updated > 0 && <Age since={row.updated} /> },
+    { title: 'Updated', cell: row => row.updatedAt > 0 && <Age since={row.updatedAt} /> },
     { title: 'Status', cell: row => <StatusChip status={row.status} /> },
     { title: 'Chart', cell: row => row.chart },
     { title: 'App version', cell: row => row.appVersion },
@@ -45,7 +45,7 @@ export function HistoryTab({ context, revisions, onChanges }: HistoryTabProps): 
         <Button
           variant="quiet"
           label={`Show diff of revision ${revision}`}
-          onPress={() => onChanges(revision)}
+          onPress={() => onShowDiff(revision)}
         >
           Show diff
         </Button>

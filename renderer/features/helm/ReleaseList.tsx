@@ -26,8 +26,8 @@ const narrowColumns = dropOptionalColumns(columns)
 const byName = { column: 'Name', descending: false }
 
 function toRow(release: HelmRevision): LocalRow {
-  const { namespace, name, status, revision, chart, appVersion, updated, description, error } = release
-  const state =
+  const { namespace, name, status, revision, chart, appVersion, updatedAt, description, error } = release
+  const statusLabel =
     release.failure?.code === 'releasePending'
       ? 'Stuck'
       : status.startsWith('pending')
@@ -40,11 +40,11 @@ function toRow(release: HelmRevision): LocalRow {
     cells: [
       namespace,
       name,
-      state,
+      statusLabel,
       revision,
       chart,
       appVersion,
-      updated || null,
+      updatedAt || null,
       error?.message ?? (release.upgradeBlocker || description),
     ],
     metrics: {},

@@ -72,7 +72,7 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
     badge: renderTabBadge(title, resources.value?.resources ?? []),
   }))
   const selected = items.some(({ id }) => id === tab) ? tab : revisions.length > 1 ? 'changes' : 'resources'
-  const select = (id: string): void =>
+  const selectTab = (id: string): void =>
     navigate(addressOf.helm(context, namespace, name, id), { replace: true })
   // Skip problems caused by the release itself, because the header already shows them.
   const cause = findProblemsForObject(useProblems(context), { kind: 'HelmRelease', namespace, name }).find(
@@ -81,7 +81,7 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
   const tabProps = { context, revision, reveal }
   const showChanges = (revisionNumber: number): void => {
     selectRevision(revisionNumber)
-    select('changes')
+    selectTab('changes')
   }
   return (
     <>
@@ -102,14 +102,14 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
           {`Showing revision ${revision.revision}. The latest revision is ${latest.revision}.`}
         </Banner>
       )}
-      <Tabs label="Release" items={items} selected={selected} onSelect={select}>
+      <Tabs label="Release" items={items} selected={selected} onSelect={selectTab}>
         {selected === 'changes' && <ChangesTab key={revision.revision} {...tabProps} revisions={revisions} />}
         {selected === 'resources' && (
-          <ResourcesTab {...tabProps} {...resources} onDrift={() => select('drift')} />
+          <ResourcesTab {...tabProps} {...resources} onShowDrift={() => selectTab('drift')} />
         )}
         {selected === 'drift' && <DriftTab {...tabProps} {...resources} />}
         {selected === 'history' && (
-          <HistoryTab context={context} revisions={revisions} onChanges={showChanges} />
+          <HistoryTab context={context} revisions={revisions} onShowDiff={showChanges} />
         )}
         {isContentTab(selected) && (
           <ContentTab {...tabProps} tab={selected} onReveal={() => setReveal(true)} />
@@ -120,10 +120,10 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
 }
 
 function renderTabBadge(title: string, resources: readonly HelmResource[]): ReactNode {
-  const degraded = resources.filter(({ health }) => health?.state === 'degraded').length
-  const drifted = resources.filter(({ drift }) => ['drifted', 'missing'].includes(drift.state)).length
-  if (title === 'Resources' && degraded > 0) return <Chip tone="bad">{`${degraded} degraded`}</Chip>
-  return title === 'Drift' && drifted > 0 && <Chip tone="warning">{drifted}</Chip>
+  const degradedCount = resources.filter(({ health }) => health?.state === 'degraded').length
+  const driftedCount = resources.filter(({ drift }) => ['drifted', 'missing'].includes(drift.state)).length
+  if (title === 'Resources' && degradedCount > 0) return <Chip tone="bad">{`${degradedCount} degraded`}</Chip>
+  return title === 'Drift' && driftedCount > 0 && <Chip tone="warning">{driftedCount}</Chip>
 }
 
 interface HeaderProps extends ContextProps {
@@ -132,8 +132,8 @@ interface HeaderProps extends ContextProps {
 }
 
 function Header({ context, latest, children }: HeaderProps): ReactNode {
-  const { namespace, name, status, chart, appVersion, updated, description } = latest
-  const group = applicationGroupId({ source: 'Helm release', name, namespace })
+  const { namespace, name, status, chart, appVersion, updatedAt, description } = latest
+  const groupId = applicationGroupId({ source: 'Helm release', name, namespace })
   const namespaces = { group: '', version: 'v1', resource: 'namespaces' }
   const message = <LinkedMessage context={context} namespace={namespace} text={description} />
   return (
@@ -145,9 +145,9 @@ function Header({ context, latest, children }: HeaderProps): ReactNode {
         </a>
         {chart !== '' && <span>{`Chart ${chart}`}</span>}
         {appVersion !== '' && <span>{`App version ${appVersion}`}</span>}
-        {updated > 0 && (
+        {updatedAt > 0 && (
           <span>
-            Updated <Age since={updated} /> ago
+            Updated <Age since={updatedAt} /> ago
           </span>
         )}
       </p>
@@ -155,7 +155,7 @@ function Header({ context, latest, children }: HeaderProps): ReactNode {
         <h1 className="mono-text view-title">{name}</h1>
         <StatusChip status={status} isFailing={latest.failure !== null} />
         <span className={styles.description}>{status !== 'failed' && message}</span>
-        <a href={addressOf.map(context, namespace, group)}>Show in map</a>
+        <a href={addressOf.map(context, namespace, groupId)}>Show in map</a>
         {children}
       </div>
       {status === 'failed' && (

@@ -54,8 +54,8 @@ function HealthChip({ health }: Pick<HelmResource, 'health'>): ReactNode {
   )
 }
 
-export function ResourcesTab(props: ResourcesProps & { readonly onDrift: () => void }): ReactNode {
-  const { context, value, onDrift } = props
+export function ResourcesTab(props: ResourcesProps & { readonly onShowDrift: () => void }): ReactNode {
+  const { context, value, onShowDrift } = props
   const error = props.error ?? value?.error ?? null
   if (value === null || value.isLoading || error !== null)
     return <Pending subject="resources" error={error} />
@@ -72,7 +72,7 @@ export function ResourcesTab(props: ResourcesProps & { readonly onDrift: () => v
         <>
           <DriftChip drift={drift} />{' '}
           {['drifted', 'unknown'].includes(drift.state) && (
-            <Button variant="quiet" onPress={onDrift}>
+            <Button variant="quiet" onPress={onShowDrift}>
               Details
             </Button>
           )}
@@ -88,7 +88,7 @@ export function ResourcesTab(props: ResourcesProps & { readonly onDrift: () => v
   )
 }
 
-function driftEntry(context: ContextId, resource: HelmResource): DiffEntry {
+function toDiffEntry(context: ContextId, resource: HelmResource): DiffEntry {
   const { kind, name, drift } = resource
   const missingNote = drift.state === 'missing' ? 'The object is in the manifest but not in the cluster.' : ''
   return {
@@ -124,7 +124,7 @@ export function DriftTab({ context, revision, value, ...stream }: ResourcesProps
         </span>
       </div>
       <DiffList
-        entries={outOfSync.map(resource => driftEntry(context, resource))}
+        entries={outOfSync.map(resource => toDiffEntry(context, resource))}
         beforeLabel={`Revision ${revision.revision}`}
         afterLabel="Live"
       />

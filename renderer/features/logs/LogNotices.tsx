@@ -5,7 +5,7 @@ import type { LogStats } from './feed/LogFeed.ts'
 
 /** Banners for a lost connection and for containers whose logs could not be read. */
 export function LogNotices({ stats }: { readonly stats: LogStats | null }) {
-  const since = useLostSince(stats?.sources ?? [])
+  const since = useDisconnectedSince(stats?.sources ?? [])
   if (stats === null || stats.total === 0) return null
   const [problem, ...others] = stats.problems
   const reason = stats.sources.find(({ phase }) => phase === 'retrying')?.reason
@@ -28,7 +28,7 @@ export function LogNotices({ stats }: { readonly stats: LogStats | null }) {
 }
 
 /** Returns the time (epoch ms) when the last live source started retrying, or null while connected. */
-function useLostSince(sources: readonly LogSource[]): number | null {
+function useDisconnectedSince(sources: readonly LogSource[]): number | null {
   const [since, setSince] = useState<number | null>(null)
   const isLost =
     sources.some(({ phase }) => phase === 'retrying') && !sources.some(({ phase }) => phase === 'live')

@@ -21,7 +21,7 @@ export function LogStates({ context, params, targetLabel, logs, actions }: LogVi
           state.canClear ? (
             <Button
               onPress={actions.clearFilter}
-            >{`Show all ${pluralize(stats?.buffered ?? 0, 'line')}`}</Button>
+            >{`Show all ${pluralize(stats?.bufferedCount ?? 0, 'line')}`}</Button>
           ) : undefined
         }
       />

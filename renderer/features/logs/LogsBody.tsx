@@ -36,7 +36,7 @@ export function LogsBody({ context, params, onChange, moveAction }: LogsBodyProp
   const targetLabel = useTargetLabel(context, params.target)
   const [hiddenSources, setHidden] = useState(noHiddenSources)
   const [mode, setMode] = useState<FollowMode>('following')
-  const [cursor, setCursor] = useState<CursorState>({ entry: undefined, selected: 0 })
+  const [cursor, setCursor] = useState<CursorState>({ entry: undefined, selectedCount: 0 })
   const [isDetailOpen, setIsDetailOpen] = useState(false)
   const [isSaving, setIsSaving] = useState(false)
   const [menu, setMenu] = useState<MenuTarget | null>(null)
@@ -87,7 +87,7 @@ interface LinesProps extends LogViewerProps {
   readonly grid: RefObject<LogGrid | null>
   readonly onCursor: (cursor: CursorState) => void
   readonly onModeChange: (mode: FollowMode) => void
-  readonly onMenu: (point: MenuTarget) => void
+  readonly onMenu: (target: MenuTarget) => void
 }
 
 /** Line heights in pixels. */

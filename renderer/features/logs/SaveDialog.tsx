@@ -32,11 +32,11 @@ export function SaveDialog(props: SaveDialogProps) {
   const [hasTimes, setHasTimes] = useState(true)
   const [hasSources, setHasSources] = useState(props.hasSources)
   const [path, setPath] = useState('')
-  const [saved, setSaved] = useState<SaveResult | null>(null)
+  const [result, setResult] = useState<SaveResult | null>(null)
   const { run, isBusy, error } = useAction()
   const params = { session, isFiltered, hasTimes, hasSources, path: path.trim() || null }
-  const save = () => run(() => engine.call('logs.save', params).then(setSaved))
-  if (saved !== null) return <SavedDialog saved={saved} onClose={onClose} />
+  const save = () => run(() => engine.call('logs.save', params).then(setResult))
+  if (result !== null) return <SavedDialog result={result} onClose={onClose} />
   return (
     <ConfirmDialog
       title="Save logs"
@@ -71,8 +71,8 @@ export function SaveDialog(props: SaveDialogProps) {
   )
 }
 
-function SavedDialog({ saved, onClose }: { readonly saved: SaveResult; readonly onClose: () => void }) {
-  const { path, lines, bytes } = saved
+function SavedDialog({ result, onClose }: { readonly result: SaveResult; readonly onClose: () => void }) {
+  const { path, lines, bytes } = result
   return (
     <MessageDialog
       title="Saved"

@@ -22,35 +22,35 @@ const phases: readonly { readonly phase: Phase; readonly label: string; readonly
 /** Shows the source status, line rate and buffer usage. */
 export function StatusStrip(props: LogViewerProps) {
   const { stats, error } = props.logs
-  const { selected } = props.cursor
+  const { selectedCount } = props.cursor
   if (stats === null)
     return <div className={styles.strip}>{error === null ? 'loading…' : 'disconnected'}</div>
-  const { rate, total, buffered, pending, dropped, bytes, pausedLines } = stats
+  const { rate, total, bufferedCount, pending, droppedCount, bytes, pausedLines } = stats
   return (
     <fieldset className={styles.strip} aria-label="Log status">
-      {error === null ? <Sources {...props} stats={stats} /> : <Stopped />}
+      {error === null ? <Sources {...props} stats={stats} /> : <Disconnected />}
       <span>{`${rate.toLocaleString('en')} ${rate === 1 ? 'line' : 'lines'}/s`}</span>
       <span>
-        {total >= buffered
-          ? pluralize(buffered, 'line')
-          : `${total.toLocaleString('en')} of ${pluralize(buffered, 'line')}`}
+        {total >= bufferedCount
+          ? pluralize(bufferedCount, 'line')
+          : `${total.toLocaleString('en')} of ${pluralize(bufferedCount, 'line')}`}
       </span>
       {pending !== undefined && <span>{`filtering, ${pending.toLocaleString('en')} lines left`}</span>}
-      {dropped > 0 && (
+      {droppedCount > 0 && (
         <span className="icon-label">
           <StatusIcon tone="warning" />
-          {`${dropped.toLocaleString('en')} dropped (buffer full)`}
+          {`${droppedCount.toLocaleString('en')} dropped (buffer full)`}
         </span>
       )}
       <span>{formatBytes(bytes)}</span>
       {pausedLines > 0 && <span>{`${pausedLines.toLocaleString('en')} new`}</span>}
       <span className={styles.gap} />
-      {selected > 1 && <span>{`${selected.toLocaleString('en')} selected`}</span>}
+      {selectedCount > 1 && <span>{`${selectedCount.toLocaleString('en')} selected`}</span>}
     </fieldset>
   )
 }
 
-function Stopped() {
+function Disconnected() {
   return (
     <span className="icon-label">
       <StatusIcon tone="warning" /> disconnected
@@ -106,7 +106,7 @@ interface SourceLineProps {
 }
 
 function SourceLine({ source, tag, isHidden, actions }: SourceLineProps) {
-  const { phase, reason, lines, id } = source
+  const { phase, reason, lineCount, id } = source
   const display = phases.find(entry => entry.phase === phase)
   return (
     <li className={styles.sourceLine}>
@@ -115,7 +115,7 @@ function SourceLine({ source, tag, isHidden, actions }: SourceLineProps) {
         {display?.tone != null && <StatusIcon tone={display.tone} />}
         {display?.label}
       </span>
-      <span>{pluralize(lines, 'line')}</span>
+      <span>{pluralize(lineCount, 'line')}</span>
       <Button variant="quiet" onPress={() => (isHidden ? actions.showAllSources() : actions.hideSource(id))}>
         {isHidden ? 'Show' : 'Hide'}
       </Button>

@@ -9,14 +9,14 @@ const stats: LogStats = {
   sources: [],
   problems: [],
   total: 0,
-  buffered: 0,
-  dropped: 0,
+  bufferedCount: 0,
+  droppedCount: 0,
   bytes: 0,
   rate: 0,
   pausedLines: 0,
   keys: [],
   levels: {},
-  hits: null,
+  hitCount: null,
 }
 const source = (phase: LogSource['phase'], reason?: AppErrorBody): LogSource => ({
   id: 0,
@@ -25,7 +25,7 @@ const source = (phase: LogSource['phase'], reason?: AppErrorBody): LogSource => 
   container: 'app',
   kind: 'container',
   phase,
-  lines: 0,
+  lineCount: 0,
   ...(reason === undefined ? {} : { reason }),
 })
 const createInput = (overrides: Partial<EmptyLogsInput>): EmptyLogsInput => ({
@@ -41,8 +41,8 @@ const createInput = (overrides: Partial<EmptyLogsInput>): EmptyLogsInput => ({
   isSnapshot: false,
   ...overrides,
 })
-const denied: AppErrorBody = { kind: 'denied', message: 'Cannot get pods/log in namespace shop.' }
-const previous = { ...createInput({}).params, options: { ...defaultLogOptions, previous: true } }
+const forbiddenError: AppErrorBody = { kind: 'denied', message: 'Cannot get pods/log in namespace shop.' }
+const previousLogParams = { ...createInput({}).params, options: { ...defaultLogOptions, previous: true } }
 
 it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
   ['the logs are loading', { stats: null }, 'Loading logs', /Deployment web/],
@@ -56,13 +56,13 @@ it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
   ],
   [
     'access is forbidden',
-    { stats: { ...stats, problems: [denied] } },
+    { stats: { ...stats, problems: [forbiddenError] } },
     'No permission to read logs',
     /pods\/log/,
   ],
   [
     'access to every container is forbidden',
-    { stats: { ...stats, sources: [source('failed', denied)] } },
+    { stats: { ...stats, sources: [source('failed', forbiddenError)] } },
     'No permission to read logs',
     /shop/,
   ],
@@ -78,7 +78,12 @@ it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
     'Waiting to start',
     /No container has started/,
   ],
-  ['the connection is lost', { stats: { ...stats, sources: [source('retrying')] } }, 'Connection lost', /Reconnecting/],
+  [
+    'the connection is lost',
+    { stats: { ...stats, sources: [source('retrying')] } },
+    'Connection lost',
+    /Reconnecting/,
+  ],
   [
     'the containers exited without output',
     { stats: { ...stats, sources: [source('ended')] } },
@@ -94,13 +99,21 @@ it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
   [
     'there is no previous container',
     {
-      params: previous,
-      stats: { ...stats, sources: [source('failed', { kind: 'gone', message: 'The container has not restarted.' })] },
+      params: previousLogParams,
+      stats: {
+        ...stats,
+        sources: [source('failed', { kind: 'gone', message: 'The container has not restarted.' })],
+      },
     },
     'No previous logs',
     /restarted/,
   ],
-  ['no line matches the filter', { stats: { ...stats, buffered: 1234 } }, 'No matching lines', / 1,234 /],
+  [
+    'no line matches the filter',
+    { stats: { ...stats, bufferedCount: 1234 } },
+    'No matching lines',
+    / 1,234 /,
+  ],
 ])('explains the empty state when %s', (_case, overrides, title, detail) => {
   const state = getEmptyState(createInput(overrides))
   expect(state.title).toBe(title)

@@ -33,10 +33,10 @@ export function getEmptyState(input: EmptyLogsInput): EmptyLogsState {
   if (stats === null) return createLoadingState('Loading logs', `Source: ${targetLabel}.`)
   if (stats.pending !== undefined)
     return createLoadingState('Filtering', `${stats.pending.toLocaleString('en')} lines left to check.`)
-  if (stats.buffered > 0)
+  if (stats.bufferedCount > 0)
     return {
       title: 'No matching lines',
-      detail: `None of the ${stats.buffered.toLocaleString('en')} buffered lines match the filter. New matches will appear here.`,
+      detail: `None of the ${stats.bufferedCount.toLocaleString('en')} buffered lines match the filter. New matches will appear here.`,
       isTransient: false,
       canClear: true,
     }
@@ -74,9 +74,10 @@ function describeSources(input: EmptyLogsInput, sources: readonly LogSource[]): 
       ...createState('Connection lost', reason?.message ?? 'Reconnecting.'),
       tone: 'warning',
     }
-  const since = options.sinceSeconds === null ? '' : ' in the selected time range'
-  if (allInPhase('ended')) return createState('No logs', `The containers exited and logged nothing${since}.`)
-  return createState('No logs yet', `Nothing was logged${since}. New lines will appear here.`)
+  const rangeSuffix = options.sinceSeconds === null ? '' : ' in the selected time range'
+  if (allInPhase('ended'))
+    return createState('No logs', `The containers exited and logged nothing${rangeSuffix}.`)
+  return createState('No logs yet', `Nothing was logged${rangeSuffix}. New lines will appear here.`)
 }
 
 function createErrorState(

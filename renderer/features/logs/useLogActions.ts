@@ -130,7 +130,7 @@ function getKeyAction(
   }
   const focusField = (name: string) => () =>
     root.querySelector<HTMLElement>(`[data-log-field="${name}"] input`)?.focus()
-  const nextTime = logTimeFormats[logTimeFormats.indexOf(display.time) + 1] ?? logTimeFormats[0]
+  const nextTimeFormat = logTimeFormats[logTimeFormats.indexOf(display.time) + 1] ?? logTimeFormats[0]
   const handlers = {
     filter: focusField('search'),
     filterLines: focusField('filter'),
@@ -140,7 +140,7 @@ function getKeyAction(
     clearLines: actions.clear,
     previousRun: actions.togglePrevious,
     wrapLines: () => actions.setDisplay({ isWrapped: !display.isWrapped }),
-    lineTimes: () => actions.setDisplay({ time: nextTime }),
+    lineTimes: () => actions.setDisplay({ time: nextTimeFormat }),
     Escape: isDetailOpen ? actions.closeDetail : null,
   }
   return ownValue(handlers, command) ?? null

@@ -11,7 +11,7 @@ import { buildSourceTags, type SourceTag } from './lines/sources.ts'
 
 export interface LogSessionState extends LogFeedState {
   /** Syntax errors in the filter and search patterns. Null if the pattern is valid. */
-  readonly problems: { readonly filter: string | null; readonly search: string | null }
+  readonly patternErrors: { readonly filter: string | null; readonly search: string | null }
   readonly isFiltered: boolean
   readonly tags: ReadonlyMap<number, SourceTag>
   readonly findMatches: ((text: string) => readonly TextRange[]) | null
@@ -28,11 +28,11 @@ export function useLogSession(
   { target, options, filter, looks: display }: LogParams,
   hidden: readonly number[],
 ): LogSessionState {
-  const problems = { filter: getPatternError(filter), search: getPatternError(display.search) }
+  const patternErrors = { filter: getPatternError(filter), search: getPatternError(display.search) }
   // The last valid filter stays active while the user is typing an invalid one.
-  const lastValid = useLastLoaded(problems.filter === null ? { ...filter, hidden: [...hidden] } : null)
+  const lastValid = useLastLoaded(patternErrors.filter === null ? { ...filter, hidden: [...hidden] } : null)
   const validFilter = lastValid ?? { ...filter, text: '', hidden: [] }
-  const search = problems.search === null && display.search.text !== '' ? display.search : null
+  const search = patternErrors.search === null && display.search.text !== '' ? display.search : null
   const feedState = useLogFeed({ context, target, options, filter: validFilter, search }, useIsViewActive())
   const sources = feedState.stats?.sources ?? noSources
   const sourceKey = JSON.stringify(
@@ -45,5 +45,5 @@ export function useLogSession(
   const findMatches = useMemo(() => createMatcher(search), [searchKey])
   const { text, levels, fields } = validFilter
   const isFiltered = text !== '' || levels.length + fields.length + hidden.length > 0
-  return { ...feedState, problems, isFiltered, tags, findMatches }
+  return { ...feedState, patternErrors, isFiltered, tags, findMatches }
 }

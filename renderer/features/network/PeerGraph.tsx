@@ -78,23 +78,23 @@ export function PeerGraph({ result, onChange, focus, isLoading }: PeerGraphProps
 
 function buildGraphGroup(peers: NetworkPeers): GraphGroup {
   const { subjects, sources, targets } = peers
-  const buildPeerNodes = (name: 'sources' | 'targets'): readonly GraphNode[] => [
-    ...peers[name].slice(0, maxPeers).map(
+  const buildPeerNodes = (side: 'sources' | 'targets'): readonly GraphNode[] => [
+    ...peers[side].slice(0, maxPeers).map(
       ({ type, title, kind, ports, isUncertain }, index): GraphNode => ({
-        id: `${name} ${index}`,
+        id: `${side} ${index}`,
         icon: icons[type],
         caption: kind,
         title,
         status: isUncertain ? { text: `Uncertain: ${ports}`, tone: 'unknown' } : { text: ports, tone: null },
       }),
     ),
-    ...(peers[name].length > maxPeers
+    ...(peers[side].length > maxPeers
       ? [
           {
-            id: `${name} rest`,
+            id: `${side} rest`,
             icon: Boxes,
             caption: 'Not shown',
-            title: pluralize(peers[name].length - maxPeers, 'more peer'),
+            title: pluralize(peers[side].length - maxPeers, 'more peer'),
             status: { text: 'See the matrix', tone: null },
           },
         ]
@@ -120,7 +120,7 @@ function buildGraphGroup(peers: NetworkPeers): GraphGroup {
     },
     isHighlighted: true,
   }
-  const edge = { label: '', isDashed: false, isFailing: false }
+  const edgeStyle = { label: '', isDashed: false, isFailing: false }
   const [from, to] = [buildPeerNodes('sources'), buildPeerNodes('targets')]
   return {
     id: 'peers',
@@ -128,8 +128,8 @@ function buildGraphGroup(peers: NetworkPeers): GraphGroup {
     isExpanded: true,
     nodes: [...from, subject, ...to],
     edges: [
-      ...from.map(({ id }) => ({ ...edge, from: id, to: subject.id })),
-      ...to.map(({ id }) => ({ ...edge, from: subject.id, to: id })),
+      ...from.map(({ id }) => ({ ...edgeStyle, from: id, to: subject.id })),
+      ...to.map(({ id }) => ({ ...edgeStyle, from: subject.id, to: id })),
     ],
   }
 }

@@ -21,11 +21,11 @@ export function Problems({ context, problems, isIncomplete }: ProblemsProps): Re
         detail="Gatehouse checks for policies that are malformed, select no Pods, block DNS, confuse a Service’s port with its target port, or block an admission webhook whose configuration you can read."
       />
     )
-  const isMinor = ({ check }: NetworkProblem): number => Number(check === 'selectsNothing')
+  const sortRank = ({ check }: NetworkProblem): number => Number(check === 'selectsNothing')
   return (
     <ul className={styles.problems} aria-label="Network policy problems">
       {problems
-        .toSorted((a, b) => isMinor(a) - isMinor(b))
+        .toSorted((a, b) => sortRank(a) - sortRank(b))
         .map(({ policy, message, workloads }) => (
           <li key={`${refId(policy)} ${message}`}>
             <StatusIcon tone="warning" />

@@ -13,9 +13,9 @@ const requirementTypes = ['requests', 'limits'] as const
 /** Edits each container's image, environment and resources, in a Pod template or a running Pod. */
 export function ContainersForm(props: FormProps<'resize' | 'containers'>) {
   const { object, operation } = props
-  const pod = object === null ? null : podSpecOf(object)
-  const containers = listAt(pod, 'containers')
-  const initContainers = listAt(pod, 'initContainers').filter(
+  const podSpec = object === null ? null : podSpecOf(object)
+  const containers = listAt(podSpec, 'containers')
+  const initContainers = listAt(podSpec, 'initContainers').filter(
     // Only sidecar init containers keep running, so only they can be resized.
     container => operation.type === 'containers' || textAt(container, 'restartPolicy') === 'Always',
   )
@@ -124,7 +124,7 @@ function withContainer(
 
 function withImage(operation: ContainersOperation, container: unknown, image: string): ContainersOperation {
   const name = textAt(container, 'name')
-  const { image: _before, ...rest } = operation.containers[name] ?? {}
+  const { image: _image, ...rest } = operation.containers[name] ?? {}
   return withContainer(operation, name, image === textAt(container, 'image') ? rest : { ...rest, image })
 }
 
@@ -133,6 +133,6 @@ function withEnvironment(
   name: string,
   env: NonNullable<ContainerChange['env']>,
 ): ContainersOperation {
-  const { env: _before, ...rest } = operation.containers[name] ?? {}
+  const { env: _env, ...rest } = operation.containers[name] ?? {}
   return withContainer(operation, name, Object.keys(env).length === 0 ? rest : { ...rest, env })
 }

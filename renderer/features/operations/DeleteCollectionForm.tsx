@@ -7,7 +7,7 @@ export function DeleteCollectionForm(props: FormProps<'deleteCollection'>) {
   const { request, operation } = props
   const bind = bindFields(props)
   const isNamespaced = request.targets[0]?.namespace !== ''
-  const isAll = operation.labelSelector === '' && operation.fieldSelector === ''
+  const hasNoSelector = operation.labelSelector === '' && operation.fieldSelector === ''
   return (
     <>
       {isNamespaced && (
@@ -21,7 +21,7 @@ export function DeleteCollectionForm(props: FormProps<'deleteCollection'>) {
       )}
       <TextField label="Label selector" {...bind.text('labelSelector')} isMono autoFocus />
       <TextField label="Field selector" {...bind.text('fieldSelector')} isMono />
-      {isAll && (
+      {hasNoSelector && (
         <Banner tone="warning">
           {`Without a selector, all ${request.targets[0]?.resource.resource ?? 'objects'}${isNamespaced ? ' in the namespace' : ''} will be deleted. The list's text filter does not apply.`}
         </Banner>

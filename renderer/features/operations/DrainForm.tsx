@@ -16,14 +16,14 @@ export function DrainForm(props: FormProps<'drain'>) {
       </p>
       <Checkbox
         isChecked={operation.deleteEmptyDir}
-        onChange={deletesEmptyDir => onChange({ ...operation, deleteEmptyDir: deletesEmptyDir })}
+        onChange={deleteEmptyDir => onChange({ ...operation, deleteEmptyDir })}
         description="Evicts Pods that use emptyDir volumes. Their data is lost."
       >
         Delete emptyDir data
       </Checkbox>
       <Checkbox
         isChecked={operation.deleteUnmanaged}
-        onChange={deletesUnmanaged => onChange({ ...operation, deleteUnmanaged: deletesUnmanaged })}
+        onChange={deleteUnmanaged => onChange({ ...operation, deleteUnmanaged })}
         description="Pods without a controller are not recreated after eviction."
       >
         Evict Pods without a controller

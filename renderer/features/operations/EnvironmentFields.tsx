@@ -19,35 +19,35 @@ export interface EnvironmentFieldsProps extends Pick<FormProps, 'onProblem'> {
 export function EnvironmentFields({ container, changes, onChange, onProblem }: EnvironmentFieldsProps) {
   const existing = listAt(container, 'env')
   const existingNames = existing.map(entry => textAt(entry, 'name'))
-  const added = Object.keys(changes).filter(name => !existingNames.includes(name))
-  const set = (name: string, value: string | null) => onChange({ ...changes, [name]: value })
+  const addedNames = Object.keys(changes).filter(name => !existingNames.includes(name))
+  const setChange = (name: string, value: string | null) => onChange({ ...changes, [name]: value })
   const revert = (name: string) => onChange(omitKeys(changes, name))
   const setValue = (name: string, value: string, original: string | null) =>
-    value === original ? revert(name) : set(name, value)
+    value === original ? revert(name) : setChange(name, value)
   const envSources = listAt(container, 'envFrom').map(describeEnvFrom)
   return (
     <details open={existing.length > 0 && existing.length <= 10}>
-      <summary>{`Environment (${existingNames.length + added.length})`}</summary>
+      <summary>{`Environment (${existingNames.length + addedNames.length})`}</summary>
       <div className={styles.form}>
         {envSources.length > 0 && (
           <p className="hint-text">{`Also imports all keys from ${envSources.join(', ')}.`}</p>
         )}
-        {[...new Set(existingNames), ...added].map(name => (
+        {[...new Set(existingNames), ...addedNames].map(name => (
           <Variable
             key={name}
             name={name}
             variable={existing.find(entry => textAt(entry, 'name') === name)}
             newValue={Object.hasOwn(changes, name) ? (changes[name] ?? null) : undefined}
             onSet={(value, original) => setValue(name, value, original)}
-            onRemove={() => (existingNames.includes(name) ? set(name, null) : revert(name))}
+            onRemove={() => (existingNames.includes(name) ? setChange(name, null) : revert(name))}
             onRevert={() => revert(name)}
           />
         ))}
         <AddVariable
           container={textAt(container, 'name')}
           onProblem={onProblem}
-          usedNames={[...existingNames, ...added]}
-          onAdd={(name, value) => set(name, value)}
+          usedNames={[...existingNames, ...addedNames]}
+          onAdd={(name, value) => setChange(name, value)}
         />
       </div>
     </details>

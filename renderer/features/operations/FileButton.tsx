@@ -12,7 +12,7 @@ export interface FileButtonProps {
 
 /** A button that opens a file picker and reads the file's raw bytes. */
 export function FileButton({ label, children, onFile, onFailure }: FileButtonProps) {
-  const field = useRef<HTMLInputElement>(null)
+  const input = useRef<HTMLInputElement>(null)
   const read = async (file: File) => {
     onFailure(null)
     if (file.size > maxDataBytes) {
@@ -30,7 +30,7 @@ export function FileButton({ label, children, onFile, onFailure }: FileButtonPro
   return (
     <>
       <input
-        ref={field}
+        ref={input}
         type="file"
         hidden
         aria-label={label}
@@ -41,7 +41,7 @@ export function FileButton({ label, children, onFile, onFailure }: FileButtonPro
           if (file !== undefined) void read(file)
         }}
       />
-      <Button onPress={() => field.current?.click()}>{children}</Button>
+      <Button onPress={() => input.current?.click()}>{children}</Button>
     </>
   )
 }

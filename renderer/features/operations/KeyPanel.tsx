@@ -13,7 +13,7 @@ import { type DataKeyRef, SaveKeyForm } from './SaveKeyForm.tsx'
 
 export interface KeyPanelProps {
   readonly keyRef: DataKeyRef
-  readonly line: KeyRow
+  readonly row: KeyRow
   /** The pending value. Null if the key is unchanged or removed. */
   readonly pendingValue: KeyBytes | null
   readonly validateName: (key: string) => string | null
@@ -27,7 +27,7 @@ export interface KeyPanelProps {
 /** The editor and actions for one key. The value is loaded only on demand. */
 export function KeyPanel({
   keyRef,
-  line,
+  row,
   pendingValue,
   validateName,
   onSet,
@@ -37,7 +37,7 @@ export function KeyPanel({
 }: KeyPanelProps) {
   const { key } = keyRef
   const [loadedValue, setLoadedValue] = useState<KeyBytes | null>(null)
-  const [isRevealed, setIsRevealed] = useState(line.state === 'added' && line.bytes === 0)
+  const [isRevealed, setIsRevealed] = useState(row.state === 'added' && row.bytes === 0)
   const [isSaving, setIsSaving] = useState(false)
   const [name, setName] = useState(key)
   const [failure, setFailure] = useState<string | null>(null)
@@ -49,12 +49,12 @@ export function KeyPanel({
       if (pendingValue === null) onRead(value)
       setLoadedValue(value)
       return value
-    } catch (problem) {
-      setFailure(errorBody(problem).message)
+    } catch (error) {
+      setFailure(errorBody(error).message)
       return null
     }
   }
-  const show = async () => setIsRevealed((await loadValue()) !== null)
+  const reveal = async () => setIsRevealed((await loadValue()) !== null)
   const copy = async () => {
     const value = await loadValue()
     const text = value === null ? null : decodeUtf8(value)
@@ -70,7 +70,7 @@ export function KeyPanel({
     setIsRevealed(false)
     onRevert()
   }
-  if (line.state === 'removed')
+  if (row.state === 'removed')
     return (
       <fieldset className={styles.form}>
         <legend>{key}</legend>
@@ -87,16 +87,16 @@ export function KeyPanel({
     <fieldset className={styles.form}>
       <legend>{key}</legend>
       <div className={styles.row}>
-        {!isRevealed && <Button onPress={() => void show()}>Reveal and edit</Button>}
+        {!isRevealed && <Button onPress={() => void reveal()}>Reveal and edit</Button>}
         <FileButton label={`Load file for key ${key}`} onFile={onSet} onFailure={setFailure}>
           Load file…
         </FileButton>
         <Button onPress={() => void copy()}>Copy</Button>
-        {line.state === 'unchanged' && <Button onPress={() => setIsSaving(true)}>Save as file…</Button>}
-        <Button label={`Remove ${key}`} onPress={() => (line.state === 'added' ? revert() : onSet(null))}>
+        {row.state === 'unchanged' && <Button onPress={() => setIsSaving(true)}>Save as file…</Button>}
+        <Button label={`Remove ${key}`} onPress={() => (row.state === 'added' ? revert() : onSet(null))}>
           Remove
         </Button>
-        {line.state === 'changed' && (
+        {row.state === 'changed' && (
           <Button label={`Revert ${key}`} onPress={revert}>
             Revert
           </Button>

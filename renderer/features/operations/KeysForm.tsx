@@ -49,7 +49,7 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
     })
   const allRows = buildKeyRows(value, changes)
   const visibleRows = allRows.filter(({ key }) => key.toLowerCase().includes(filter.toLowerCase()))
-  const line = allRows.find(({ key }) => key === selectedKey)
+  const row = allRows.find(({ key }) => key === selectedKey)
   const validateName = (key: string) =>
     allRows.some(item => item.key === key) ? 'This key already exists.' : validateDataKey(key)
   const add = (key: string, bytes: KeyBytes) => {
@@ -67,10 +67,10 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
         <p className="hint-text">{allRows.length === 0 ? 'No keys.' : 'No matching keys.'}</p>
       ) : (
         <KeyList
-          keys={visibleRows.map(line => ({
-            key: line.key,
-            detail: describeKey(line),
-            isRemoved: line.state === 'removed',
+          keys={visibleRows.map(row => ({
+            key: row.key,
+            detail: describeKey(row),
+            isRemoved: row.state === 'removed',
           }))}
           selectedKey={selectedKey}
           onSelect={setSelectedKey}
@@ -81,20 +81,20 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
       <p className="hint-text">
         {`${visibleRows.length.toLocaleString()} of ${allRows.length.toLocaleString()} keys. Select a key to view or edit its value.`}
       </p>
-      {line !== undefined && (
+      {row !== undefined && (
         <KeyPanel
           // Remount for each key, so that one key's value never appears under another's name.
-          key={line.key}
-          keyRef={{ context: request.context, ref, key: line.key }}
-          line={line}
-          pendingValue={ownValue(changes, line.key) ?? null}
+          key={row.key}
+          keyRef={{ context: request.context, ref, key: row.key }}
+          row={row}
+          pendingValue={ownValue(changes, row.key) ?? null}
           validateName={validateName}
-          onRead={bytes => loadedValues.set(line.key, bytes)}
-          onSet={bytes => updateChanges(withChange(changes, line.key, bytes))}
-          onRevert={() => updateChanges(withoutChange(changes, line.key))}
+          onRead={bytes => loadedValues.set(row.key, bytes)}
+          onSet={bytes => updateChanges(withChange(changes, row.key, bytes))}
+          onRevert={() => updateChanges(withoutChange(changes, row.key))}
           onRename={(to, bytes) => {
             updateChanges(
-              renameKey(changes, { from: line.key, to, bytes, existsOnServer: line.state !== 'added' }),
+              renameKey(changes, { from: row.key, to, bytes, existsOnServer: row.state !== 'added' }),
             )
             setFilter('')
             setSelectedKey(to)

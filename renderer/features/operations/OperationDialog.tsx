@@ -174,12 +174,12 @@ function usePlanning(request: OperationDialogRequest, onClose: () => void) {
   const [isPlanning, setIsPlanning] = useState(false)
   const [failure, setFailure] = useState<AppErrorBody | null>(null)
   const nextSignal = useRequestSignal()
-  const close = useLatest(onClose)
+  const onCloseRef = useLatest(onClose)
   const run = useSelectedRun()
   const isSent = useRef(run).current !== run // Confirming the review selects a new run.
   const isHidden = useReview() !== null || isSent
   useEffect(() => {
-    if (isSent) close.current()
+    if (isSent) onCloseRef.current()
   }, [isSent])
   // The same shortcut opens and submits the review, so ignore key repeats.
   const blockRepeat = (event: globalThis.KeyboardEvent) =>
@@ -194,13 +194,13 @@ function usePlanning(request: OperationDialogRequest, onClose: () => void) {
       engine.call('operations.plan', { context, targets: [...targets], operation }, signal).then(
         result => {
           if (signal.aborted) return
-          if (formlessTypes.has(request.type)) close.current()
+          if (formlessTypes.has(request.type)) onCloseRef.current()
           setIsPlanning(false)
           openReview(result)
         },
-        (problem: unknown) => {
-          if (isCancelled(problem) || signal.aborted) return
-          setFailure(errorBody(problem))
+        (error: unknown) => {
+          if (isCancelled(error) || signal.aborted) return
+          setFailure(errorBody(error))
           setIsPlanning(false)
         },
       )

@@ -16,7 +16,7 @@ export function PairsForm({
   const { changes } = operation
   const isBulk = request.targets.length > 1
   const current = isBulk ? {} : (textsAt(object, 'metadata', operation.type) ?? {})
-  const names = [...new Set([...Object.keys(current), ...Object.keys(changes)])].sort()
+  const keys = [...new Set([...Object.keys(current), ...Object.keys(changes)])].sort()
   const change = (key: string, value: string | null) =>
     onChange({ ...operation, changes: { ...changes, [key]: value } })
   const revert = (key: string) =>
@@ -37,9 +37,9 @@ export function PairsForm({
         onChange={change}
         onProblem={onProblem}
       />
-      {names.length > 0 && (
+      {keys.length > 0 && (
         <ul className={styles.entries} aria-label={operation.type}>
-          {names.map(key => {
+          {keys.map(key => {
             const isChanged = Object.hasOwn(changes, key)
             const value = isChanged ? changes[key] : current[key]
             return (
@@ -74,16 +74,16 @@ interface AddPairProps extends Pick<FormProps, 'onProblem'> {
 function AddPair({ isLabel, isBulk, onChange, onProblem }: AddPairProps) {
   const [pair, setPair] = usePair('pair', onProblem)
   const problems = validatePair(pair, !isLabel)
-  const isReady = problems.key === null && problems.value === null
+  const isValid = problems.key === null && problems.value === null
   const commit = (next: string | null) => {
     onChange(pair.key, next)
     setPair(emptyPair)
   }
-  const add = () => isReady && commit(pair.value)
+  const add = () => isValid && commit(pair.value)
   return (
     <div className={styles.row}>
       <PairFields pair={pair} problems={problems} onChange={setPair} onSubmit={add} />
-      <Button isDisabled={!isReady} onPress={add}>
+      <Button isDisabled={!isValid} onPress={add}>
         Set
       </Button>
       {isBulk && (

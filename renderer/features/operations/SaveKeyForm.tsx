@@ -21,17 +21,17 @@ interface SaveKeyFormProps {
 /** Saves a key's stored value to a file, byte for byte. */
 export function SaveKeyForm({ keyRef, onClose }: SaveKeyFormProps) {
   const [folder, setFolder] = useState(lastFolder)
-  const [saved, setSaved] = useState('')
+  const [savedPath, setSavedPath] = useState('')
   const { run, error } = useAction()
   const save = async () => {
     const { path } = await engine.call('operations.saveKey', { ...keyRef, folder })
     lastFolder = folder
-    setSaved(path)
+    setSavedPath(path)
   }
-  if (saved !== '')
+  if (savedPath !== '')
     return (
       <Banner tone="good" actions={<Button onPress={onClose}>Close</Button>}>
-        Saved as <code>{saved}</code>. Only you can read the file.
+        Saved as <code>{savedPath}</code>. Only you can read the file.
       </Banner>
     )
   return (

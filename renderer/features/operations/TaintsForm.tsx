@@ -15,22 +15,22 @@ export function TaintsForm({ object, request, operation, onChange, onProblem }: 
   const { set, remove } = operation
   const isBulk = request.targets.length > 1
   const visibleTaints = isBulk ? remove : listAt(object, 'spec', 'taints')
-  const without = <T extends TaintId>(taints: readonly T[], { key, effect }: TaintId) =>
+  const omitTaint = <T extends TaintId>(taints: readonly T[], { key, effect }: TaintId) =>
     taints.filter(other => other.key !== key || other.effect !== effect)
   return (
     <>
       <AddTaint
         onProblem={onProblem}
         onRemove={
-          isBulk ? taint => onChange({ ...operation, remove: [...without(remove, taint), taint] }) : null
+          isBulk ? taint => onChange({ ...operation, remove: [...omitTaint(remove, taint), taint] }) : null
         }
-        onAdd={taint => onChange({ ...operation, set: [...without(set, taint), taint] })}
+        onAdd={taint => onChange({ ...operation, set: [...omitTaint(set, taint), taint] })}
       />
       <ul className={styles.entries} aria-label="Taints">
         {visibleTaints.map(taint => {
           const key = textAt(taint, 'key')
           const effect = parseEffect(textAt(taint, 'effect'))
-          const others = without(remove, { key, effect })
+          const others = omitTaint(remove, { key, effect })
           const isRemoved = others.length < remove.length
           return (
             <li key={`${key} ${effect}`} className={styles.entry}>
@@ -79,9 +79,9 @@ function AddTaint({ onAdd, onRemove, onProblem }: AddTaintProps) {
   const [pair, setPair] = usePair('taint', onProblem)
   const [effect, setEffect] = useState<Effect>('NoSchedule')
   const problems = validatePair(pair)
-  const isReady = problems.key === null && problems.value === null
+  const isValid = problems.key === null && problems.value === null
   const add = () => {
-    if (!isReady) return
+    if (!isValid) return
     onAdd({ ...pair, effect })
     setPair(emptyPair)
   }
@@ -94,7 +94,7 @@ function AddTaint({ onAdd, onRemove, onProblem }: AddTaintProps) {
         value={effect}
         onChange={id => setEffect(parseEffect(id))}
       />
-      <Button isDisabled={!isReady} onPress={add}>
+      <Button isDisabled={!isValid} onPress={add}>
         Set
       </Button>
       {onRemove !== null && (

@@ -13,11 +13,11 @@ export function restoreLineEndings(original: string, edited: string): string {
   const endings = original.match(lineEndingPattern) ?? []
   const normalized = normalizeLineEndings(original)
   const maxCommon = Math.min(normalized.length, edited.length)
-  let start = 0
-  while (start < maxCommon && normalized[start] === edited[start]) start++
+  let prefixLength = 0
+  while (prefixLength < maxCommon && normalized[prefixLength] === edited[prefixLength]) prefixLength++
   let suffixLength = 0
   while (
-    suffixLength < maxCommon - start &&
+    suffixLength < maxCommon - prefixLength &&
     normalized.at(-1 - suffixLength) === edited.at(-1 - suffixLength)
   )
     suffixLength++
@@ -26,13 +26,13 @@ export function restoreLineEndings(original: string, edited: string): string {
   let prefixIndex = 0
   const suffixCount = countEndings(edited.slice(middleEnd))
   const prefix = edited
-    .slice(0, start)
+    .slice(0, prefixLength)
     .replace(lineEndingPattern, () => endings[prefixIndex++] ?? defaultEnding)
   let suffixIndex = endings.length - suffixCount
   const suffix = edited
     .slice(middleEnd)
     .replace(lineEndingPattern, () => endings[suffixIndex++] ?? defaultEnding)
-  return prefix + edited.slice(start, middleEnd).replace(lineEndingPattern, defaultEnding) + suffix
+  return prefix + edited.slice(prefixLength, middleEnd).replace(lineEndingPattern, defaultEnding) + suffix
 }
 
 function countEndings(text: string): number {
@@ -40,6 +40,6 @@ function countEndings(text: string): number {
 }
 
 function findDominantEnding(endings: readonly string[]): string {
-  const count = (end: string) => endings.filter(ending => ending === end).length
+  const count = (candidate: string) => endings.filter(ending => ending === candidate).length
   return ['\n', '\r\n', '\r'].reduce((best, ending) => (count(ending) > count(best) ? ending : best))
 }

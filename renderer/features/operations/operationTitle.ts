@@ -2,7 +2,7 @@ import type { OperationDialogRequest } from '#renderer/components/panels/operati
 import type { OperationType } from '#shared/ipc/index.ts'
 import { visibleText } from '#shared/kube/index.ts'
 
-const verbs: Readonly<Record<OperationType, string>> = {
+const titlePrefixes: Readonly<Record<OperationType, string>> = {
   scale: 'Scale',
   restart: 'Restart',
   pause: 'Pause rollout of',
@@ -39,5 +39,5 @@ export function getOperationTitle({ type, targets }: OperationDialogRequest): st
     targets.length === 1 && first !== undefined
       ? first.name
       : `${targets.length} ${first?.resource.resource ?? 'objects'}`
-  return `${verbs[type]} ${visibleText(subject)}`
+  return `${titlePrefixes[type]} ${visibleText(subject)}`
 }

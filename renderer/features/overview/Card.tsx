@@ -42,13 +42,13 @@ export function Card({ title, aside, sources = [], status, children }: CardProps
 }
 
 function SourceState({ sources }: { readonly sources: readonly OverviewSource[] }) {
-  const stale = sources.find(({ state }) => state === 'stale')
-  if (stale !== undefined) {
+  const staleSource = sources.find(({ state }) => state === 'stale')
+  if (staleSource !== undefined) {
     return (
-      <Chip tone="warning" title={stale.error?.message}>
-        {stale.since > 0 ? (
+      <Chip tone="warning" title={staleSource.error?.message}>
+        {staleSource.since > 0 ? (
           <>
-            stale for <Age since={stale.since} />
+            stale for <Age since={staleSource.since} />
           </>
         ) : (
           'stale'
@@ -56,8 +56,8 @@ function SourceState({ sources }: { readonly sources: readonly OverviewSource[] 
       </Chip>
     )
   }
-  const loading = sources.filter(({ state }) => state === 'loading')
-  if (loading.length > 0) return <Chip>{formatLoadProgress(loading)}</Chip>
+  const loadingSources = sources.filter(({ state }) => state === 'loading')
+  if (loadingSources.length > 0) return <Chip>{formatLoadProgress(loadingSources)}</Chip>
   const partial = sources.find(({ state, error }) => state === 'live' && error !== null)
   if (partial === undefined) return null
   return (
@@ -67,9 +67,9 @@ function SourceState({ sources }: { readonly sources: readonly OverviewSource[] 
   )
 }
 
-function formatLoadProgress(loading: readonly OverviewSource[]): string {
-  const received = loading.reduce((sum, source) => sum + source.received, 0)
-  const expected = loading.reduce((sum, source) => sum + (source.expected ?? 0), 0)
+function formatLoadProgress(loadingSources: readonly OverviewSource[]): string {
+  const received = loadingSources.reduce((sum, source) => sum + source.received, 0)
+  const expected = loadingSources.reduce((sum, source) => sum + (source.expected ?? 0), 0)
   if (received === 0) return 'loading…'
   return expected > 0
     ? `${formatNumber(received)} of ${formatNumber(expected)}`

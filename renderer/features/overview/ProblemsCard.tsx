@@ -20,20 +20,20 @@ interface ProblemsCardProps extends ContextProps {
   readonly namespaces: readonly string[]
 }
 
-const initialRows = 10
+const initialRowCount = 10
 
 /** Lists the cluster's problems by root cause, most severe first. */
 export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps): ReactNode {
   const [showAll, setShowAll] = useState(false)
-  const { problems = [], total: count = 0, risks = 0, unreadable = [] } = report ?? {}
-  const visible = showAll ? problems : problems.slice(0, initialRows)
+  const { problems = [], total = 0, riskCount = 0, unreadable = [] } = report ?? {}
+  const visible = showAll ? problems : problems.slice(0, initialRowCount)
   return (
     <Card
       title="Problems"
-      aside={count > 0 ? formatNumber(count) : undefined}
-      status={count > 0 && !report?.complete && <Chip>checking…</Chip>}
+      aside={total > 0 ? formatNumber(total) : undefined}
+      status={total > 0 && !report?.complete && <Chip>checking…</Chip>}
     >
-      {count === 0 ? (
+      {total === 0 ? (
         <NoProblems report={report} />
       ) : (
         <ol
@@ -48,24 +48,24 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
           ))}
         </ol>
       )}
-      {problems.length > initialRows && (
+      {problems.length > initialRowCount && (
         <div className="wrapping-row hint-text">
           <Button onPress={() => setShowAll(!showAll)}>{showAll ? 'Show fewer' : 'Show all'}</Button>
-          {`Showing ${formatNumber(visible.length)} of ${formatNumber(count)}.`}
-          {showAll && count > visible.length && (
+          {`Showing ${formatNumber(visible.length)} of ${formatNumber(total)}.`}
+          {showAll && total > visible.length && (
             <CardLink to={addressOf.map(context)}>See the rest on the map</CardLink>
           )}
         </div>
       )}
-      {risks > 0 && (
+      {riskCount > 0 && (
         <p className="wrapping-row hint-text">
           <CardLink
             to={addressOf.findings(context)}
-          >{`${pluralize(risks, 'risk')} in the admission configuration`}</CardLink>
+          >{`${pluralize(riskCount, 'risk')} in the admission configuration`}</CardLink>
         </p>
       )}
       <ViolationsRow context={context} />
-      {unreadable.length > 0 && <UnreadableKinds gaps={unreadable} namespaces={namespaces} />}
+      {unreadable.length > 0 && <UnreadableKinds unreadable={unreadable} namespaces={namespaces} />}
     </Card>
   )
 }
@@ -73,7 +73,7 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
 function moveFocus(event: KeyboardEvent): void {
   const rows = [...event.currentTarget.children]
   const index = rows.findIndex(row => row.contains(document.activeElement))
-  const row = rows[getTargetIndex(commandOf(event), index, initialRows, rows.length) ?? -1]
+  const row = rows[getTargetIndex(commandOf(event), index, initialRowCount, rows.length) ?? -1]
   if (row === undefined) return
   event.preventDefault()
   row.querySelector('button')?.focus()
@@ -91,9 +91,9 @@ function NoProblems({ report }: { readonly report: ClusterProblems | null }): Re
 }
 
 function UnreadableKinds({
-  gaps: unreadable,
+  unreadable,
   namespaces,
-}: Pick<ProblemsCardProps, 'namespaces'> & { readonly gaps: Coverage['unreadable'] }): ReactNode {
+}: Pick<ProblemsCardProps, 'namespaces'> & { readonly unreadable: Coverage['unreadable'] }): ReactNode {
   const groups = Map.groupBy(unreadable, ({ error }) =>
     isNotInSnapshot(error) ? 'Not in the snapshot' : error.kind === 'denied' ? 'Forbidden' : error.message,
   )

@@ -12,13 +12,12 @@ export function ViolationsRow({ context }: ContextProps): ReactNode {
   if (summary === null || counts.length === 0) return null
   const total = counts.reduce((sum, { count }) => sum + count, 0)
   const isPartial = summary.isLoading || summary.gaps.length + summary.caps.length > 0
-  const policies = new Set(counts.map(({ kind, namespace, policy }) => `${kind}/${namespace}/${policy}`)).size
-  const text = `${pluralize(total, 'violation')} of ${pluralize(policies, 'policy', 'policies')}`
+  const policyCount = new Set(counts.map(({ kind, namespace, policy }) => `${kind}/${namespace}/${policy}`))
+    .size
+  const text = `${pluralize(total, 'violation')} of ${pluralize(policyCount, 'policy', 'policies')}`
   return (
     <p className="wrapping-row hint-text">
-      <CardLink to={addressOf.audit(context)}>
-        {isPartial ? `At least ${text}` : text}
-      </CardLink>
+      <CardLink to={addressOf.audit(context)}>{isPartial ? `At least ${text}` : text}</CardLink>
     </p>
   )
 }

@@ -17,9 +17,11 @@ const maxVisibleRows = 2
  * be read.
  */
 function getNotes({ rows, gaps, total }: ViolationsView): readonly string[] {
-  const isUnaudited = total > 0 && rows.every(({ source }) => source !== undefined)
+  const hasOnlyReportedResults = total > 0 && rows.every(({ source }) => source !== undefined)
   return [
-    ...(isUnaudited ? ['Only reported results are listed. The Admission tab shows all matching rules.'] : []),
+    ...(hasOnlyReportedResults
+      ? ['Only reported results are listed. The Admission tab shows all matching rules.']
+      : []),
     ...(total > rows.length ? [`Showing ${rows.length} of ${total} results.`] : []),
     ...(total > 0 ? gaps : []),
   ]
@@ -59,7 +61,10 @@ export function ObjectAdmission({ context, objectRef }: ObjectProps): ReactNode 
   return (
     <Section title="Admission" actions={<a href={auditUrl}>All violations</a>}>
       {results.length > 0 && <div>{results.slice(0, maxVisibleRows).map(renderRow)}</div>}
-      {renderCollapsed(pluralize(results.length - maxVisibleRows, 'more result'), results.slice(maxVisibleRows))}
+      {renderCollapsed(
+        pluralize(results.length - maxVisibleRows, 'more result'),
+        results.slice(maxVisibleRows),
+      )}
       {isWorkload && <PodAdmission context={context} objectRef={objectRef} />}
       {renderCollapsed(`${pluralize(unevaluated.length, 'rule')} not evaluated`, unevaluated)}
       {view &&

@@ -14,7 +14,7 @@ interface ObjectMenuProps extends ObjectProps {
   /** In window coordinates. */
   readonly position: { readonly x: number; readonly y: number }
   /** Set if the menu is for several objects, for example `3 selected rows`. */
-  readonly selection?: string | undefined
+  readonly selectionLabel?: string | undefined
   readonly operations: readonly OperationAction[]
   /** Actions that do not apply to the object in its current state. */
   readonly inapplicable: ReadonlySet<string>
@@ -26,16 +26,16 @@ const rarePodActions = new Set(['attach', 'debug', 'files', 'resize', 'container
 
 /** The context menu of list rows and map nodes. It leaves out actions that the user has no permission for. */
 export function ObjectMenu(props: ObjectMenuProps): ReactNode {
-  const { context, objectRef: ref, position, selection, operations, inapplicable, onClose } = props
+  const { context, objectRef: ref, position, selectionLabel, operations, inapplicable, onClose } = props
   const [isExpanded, setIsExpanded] = useState(false)
   const keepOpen = useRef(false)
   const entry = useContextEntry(context)
-  const isSingle = selection === undefined
-  const subject = selection ?? ref.name
+  const isSingle = selectionLabel === undefined
+  const subject = selectionLabel ?? ref.name
   const open = (tab?: string) => navigate(addressOf.object(context, ref, tab))
   const edit = { id: 'edit', label: 'Edit', keys: 'e', run: () => editObject(context, ref) } as const
-  const streams = filterAvailableActions(getStreamActions(context, ref, entry), entry)
-  const objectActions = isSingle ? [edit, ...streams].filter(({ id }) => !inapplicable.has(id)) : []
+  const streamActions = filterAvailableActions(getStreamActions(context, ref, entry), entry)
+  const objectActions = isSingle ? [edit, ...streamActions].filter(({ id }) => !inapplicable.has(id)) : []
   const { allows, isLoading } = usePermissions(context, ref, [...objectActions, ...operations])
   // Wait briefly for the access reviews, so that entries do not move under the pointer.
   const hasTimedOut = useDelay(150)

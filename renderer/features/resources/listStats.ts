@@ -6,7 +6,7 @@ export interface ListStats {
   readonly matching: number
   readonly total: number
   readonly changesPerSecond: number
-  readonly contexts: number
+  readonly contextCount: number
   readonly liveness: Liveness
 }
 

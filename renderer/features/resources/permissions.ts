@@ -76,17 +76,17 @@ export function usePermissions(
   actions: readonly { readonly id: GuardedAction }[],
 ): Permissions {
   const getChecks = (id: GuardedAction) => (ref === null ? [] : getAccessChecks(id, ref))
-  const unique = new Map(
+  const checksByKey = new Map(
     actions.flatMap(({ id }) => getChecks(id)).map(check => [JSON.stringify(check), check]),
   )
-  const checks = [...unique.values()]
+  const checks = [...checksByKey.values()]
   const { value, isLoading } = useCall('tables.access', checks.length === 0 ? null : { context, checks })
-  const denied = new Set([...unique.keys()].filter((_key, index) => value?.[index] === false))
+  const deniedKeys = new Set([...checksByKey.keys()].filter((_key, index) => value?.[index] === false))
   return {
     isLoading,
     allows: ({ id }) => {
-      const needed = getChecks(id)
-      return needed.length === 0 || needed.some(check => !denied.has(JSON.stringify(check)))
+      const actionChecks = getChecks(id)
+      return actionChecks.length === 0 || actionChecks.some(check => !deniedKeys.has(JSON.stringify(check)))
     },
   }
 }

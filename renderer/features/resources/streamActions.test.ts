@@ -9,7 +9,7 @@ const ref = (group: string, resource: string): ObjectRef => ({
   namespace: 'shop',
   name: 'web',
 })
-const ids = (group: string, resource: string, contextEntry: ContextEntry = entry) =>
+const getActionIds = (group: string, resource: string, contextEntry: ContextEntry = entry) =>
   filterAvailableActions(getStreamActions('c', ref(group, resource), contextEntry), contextEntry).map(
     ({ id }) => id,
   )
@@ -23,13 +23,13 @@ it.each([
   ['', 'configmaps', []],
   ['example.org', 'pods', []],
 ])('offers the expected actions for %s %s', (group, resource, expected) => {
-  expect(ids(group, resource)).toEqual(expected)
+  expect(getActionIds(group, resource)).toEqual(expected)
   expect(hasLogs({ group, version: 'v1', resource })).toBe((expected as string[]).includes('logs'))
 })
 
 it('offers only logs for snapshots and the sample cluster', () => {
   for (const origin of ['sample', 'snapshot'] as const)
-    expect(ids('', 'pods', { ...entry, origin })).toEqual(['logs'])
+    expect(getActionIds('', 'pods', { ...entry, origin })).toEqual(['logs'])
 })
 
 it('keeps actions visible in a read-only context and explains why they are disabled', () => {

@@ -55,7 +55,7 @@ function PerContextSettings({ settings, contexts }: PerContextSettingsProps) {
   ])
   const nameOf = (id: ContextId) => entries.get(id)?.label ?? id
   const collator = new Intl.Collator(undefined, { numeric: true })
-  const sorted = [...ids].sort((a, b) => collator.compare(nameOf(a), nameOf(b)))
+  const sortedIds = [...ids].sort((a, b) => collator.compare(nameOf(a), nameOf(b)))
   return (
     <Section title="Per-context settings" aside={String(ids.size)}>
       <Note>
@@ -63,7 +63,7 @@ function PerContextSettings({ settings, contexts }: PerContextSettingsProps) {
         <a href={addressOf.contexts()}>Contexts page</a>.
       </Note>
       <SettingsList label="Per-context settings">
-        {sorted.map(id => (
+        {sortedIds.map(id => (
           <ContextRow key={id} id={id} entry={entries.get(id)} settings={settings} />
         ))}
       </SettingsList>

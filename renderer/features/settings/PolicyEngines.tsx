@@ -6,12 +6,12 @@ import { Note } from './SettingsList.tsx'
 import styles from './SettingsView.module.css'
 
 export function PolicyEngines() {
-  const saved = useSettings()?.opaPath ?? ''
+  const savedPath = useSettings()?.opaPath ?? ''
   const [draft, setDraft] = useState<string | null>(null)
-  const text = draft ?? saved
+  const text = draft ?? savedPath
   const path = text.trim()
   const isRelative = path !== '' && !/^(\/|\\\\|[a-z]:[\\/])/i.test(path)
-  const canSave = path !== saved && !isRelative
+  const canSave = path !== savedPath && !isRelative
   const submit = () => {
     if (canSave) saveSettings({ opaPath: path })
   }
@@ -36,7 +36,7 @@ export function PolicyEngines() {
         </Button>
       </div>
       <p className={styles.preview} role="status">
-        {isRelative ? 'Enter an absolute path.' : draft !== null && path === saved && 'Saved'}
+        {isRelative ? 'Enter an absolute path.' : draft !== null && path === savedPath && 'Saved'}
       </p>
     </Section>
   )

@@ -133,11 +133,11 @@ function Recorder({ id, description, overrides, onDone }: RecorderProps) {
     null,
   )
   const assign = (chord: Chord, previousOwner?: Shortcut) => {
-    const others =
+    const ownerOverride =
       previousOwner === undefined || previousOwner.id === null
         ? {}
         : { [previousOwner.id]: getBoundKeys(previousOwner, overrides).filter(key => key !== chord) }
-    saveSettings({ shortcuts: toMutable({ ...overrides, ...others, [id]: [chord] }) })
+    saveSettings({ shortcuts: toMutable({ ...overrides, ...ownerOverride, [id]: [chord] }) })
     onDone()
   }
   const onKeyDown = (event: KeyboardEvent) => {

@@ -15,7 +15,7 @@ import { formatStorageUsage, type StorageCounts } from './storageUsage.ts'
 
 interface StorageLabels {
   readonly title: string
-  readonly clear: string
+  readonly buttonText: string
   /** Null if clearing needs no confirmation. */
   readonly confirmTitle: string | null
   /** Describes the data that is lost. */
@@ -25,28 +25,28 @@ interface StorageLabels {
 const storageLabels: Readonly<Record<StorageCategory, StorageLabels>> = {
   settings: {
     title: 'Settings',
-    clear: 'Reset…',
+    buttonText: 'Reset…',
     confirmTitle: 'Reset all settings?',
     consequence:
       'Every read-only context becomes writable, and saved tabs are removed. This also resets the confirmations, theme, colors, added kubeconfig paths, snapshot list, shortcuts and pinned kinds. Kubeconfig and snapshot files are not deleted. An invalid settings file is kept as a backup in the same folder.',
   },
-  log: { title: 'Log', clear: 'Clear', confirmTitle: null, consequence: '' },
+  log: { title: 'Log', buttonText: 'Clear', confirmTitle: null, consequence: '' },
   pasted: {
     title: 'Pasted kubeconfigs',
-    clear: 'Delete…',
+    buttonText: 'Delete…',
     confirmTitle: 'Delete the pasted kubeconfigs?',
     consequence: 'Their contexts are removed. Gatehouse has no other copy of these kubeconfigs.',
   },
   drafts: {
     title: 'Drafts',
-    clear: 'Delete…',
+    buttonText: 'Delete…',
     confirmTitle: 'Delete all drafts?',
     consequence:
       'Unapplied drafts in all contexts are deleted, including Secret drafts, which exist only in memory. Drafts that are being applied are kept.',
   },
   history: {
     title: 'Change history',
-    clear: 'Delete…',
+    buttonText: 'Delete…',
     confirmTitle: 'Delete the change history?',
     consequence:
       'The change history of all contexts is deleted, so you can no longer undo those changes. Clusters are not affected.',
@@ -57,13 +57,15 @@ const historyCountQuery = { search: '', context: '', from: 0, count: 1 }
 
 /** Lists the stored files with their sizes and a button to clear each one. */
 export function StoredFiles() {
-  const pasted = useContextList()?.files.filter(file => file.from === 'pasted').length ?? 0
+  const pastedKubeconfigs = useContextList()?.files.filter(file => file.from === 'pasted').length ?? 0
   const drafts = useStream('writes.drafts', {}).value ?? []
   const history = useCall('writes.history', historyCountQuery)
   const { value, error, refetch } = useCall('settings.stored', {})
   const draftsOnDisk = drafts.filter(({ isOnDisk }) => isOnDisk).length
   const counts: StorageCounts = {
-    pasted, drafts: draftsOnDisk, draftsInMemory: drafts.length - draftsOnDisk,
+    pastedKubeconfigs,
+    drafts: draftsOnDisk,
+    draftsInMemory: drafts.length - draftsOnDisk,
     historyEntries: history.value?.total ?? 0,
   }
   const onCleared = () => {
@@ -92,8 +94,8 @@ function StoredFileRow({ item, counts, onCleared }: StoredFileRowProps) {
   const [isConfirming, setIsConfirming] = useState(false)
   const problem = useSettingsProblem()
   const { category, path, files, bytes } = item
-  const { title, clear: verb, confirmTitle, consequence } = storageLabels[category]
-  const run = async () => {
+  const { title, buttonText, confirmTitle, consequence } = storageLabels[category]
+  const clear = async () => {
     setIsConfirming(false)
     await engine.call('settings.clear', { category }).then(() => announce(`${title}: cleared`), announceError)
     onCleared()
@@ -107,11 +109,11 @@ function StoredFileRow({ item, counts, onCleared }: StoredFileRowProps) {
     <SettingsRow
       action={
         <Button
-          label={`${verb.replace('…', '')} ${title}`}
+          label={`${buttonText.replace('…', '')} ${title}`}
           isDisabled={isEmpty}
-          onPress={() => (confirmTitle === null ? void run() : setIsConfirming(true))}
+          onPress={() => (confirmTitle === null ? void clear() : setIsConfirming(true))}
         >
-          {verb}
+          {buttonText}
         </Button>
       }
     >
@@ -123,7 +125,7 @@ function StoredFileRow({ item, counts, onCleared }: StoredFileRowProps) {
         <ConfirmDialog
           title={confirmTitle}
           onClose={() => setIsConfirming(false)}
-          primary={{ text: verb.replace('…', ''), onPress: () => void run() }}
+          primary={{ text: buttonText.replace('…', ''), onPress: () => void clear() }}
         >
           <p>{consequence}</p>
         </ConfirmDialog>

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { StoredItem } from '#shared/ipc/index.ts'
 import { formatStorageUsage } from './storageUsage.ts'
 
-const counts = { pasted: 1, drafts: 3, draftsInMemory: 0, historyEntries: 12 }
+const counts = { pastedKubeconfigs: 1, drafts: 3, draftsInMemory: 0, historyEntries: 12 }
 const item = (category: StoredItem['category'], bytes: number, files = 1) => ({
   category,
   path: '/x',

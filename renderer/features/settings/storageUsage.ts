@@ -4,7 +4,7 @@ import { formatBytes } from '#shared/text/index.ts'
 
 /** Numbers of stored items. */
 export interface StorageCounts {
-  readonly pasted: number
+  readonly pastedKubeconfigs: number
   readonly drafts: number
   /** Secret drafts, which are never written to disk. */
   readonly draftsInMemory: number
@@ -23,7 +23,7 @@ export function formatStorageUsage(item: StoredItem, counts: StorageCounts): str
 function formatContents({ category, files }: StoredItem, counts: StorageCounts): string {
   switch (category) {
     case 'pasted':
-      return formatCount(counts.pasted, 'kubeconfig', 'kubeconfigs')
+      return formatCount(counts.pastedKubeconfigs, 'kubeconfig', 'kubeconfigs')
     case 'drafts':
       return formatCount(counts.drafts, 'draft', 'drafts')
     case 'history':

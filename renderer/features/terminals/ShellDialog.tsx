@@ -79,14 +79,14 @@ function ContainerPicker(props: ContainerPickerProps) {
   const entry = useContextEntry(context)
   const { value, error } = useStream('objects.watch', { context, ref })
   const [selectedName, setSelectedName] = useState('')
-  const isDone = useRef(false)
+  const hasOpened = useRef(false)
   const object = value?.object ?? null
   const containers =
-    object === null ? null : getPodContainers(object).filter(option => isUsable(option, kind))
-  const option = containers?.find(({ name }) => name === selectedName) ?? containers?.[0]
+    object === null ? null : getPodContainers(object).filter(container => isUsable(container, kind))
+  const container = containers?.find(({ name }) => name === selectedName) ?? containers?.[0]
   const open = (podContainer: PodContainer) => {
-    if (isDone.current) return
-    isDone.current = true
+    if (hasOpened.current) return
+    hasOpened.current = true
     onClose()
     const target = { namespace, pod, container: podContainer.name }
     openTerminal(
@@ -100,21 +100,21 @@ function ContainerPicker(props: ContainerPickerProps) {
     )
   }
   const isUnambiguous =
-    !hasUserSelection && pods.length === 1 && option !== undefined && containers?.length === 1
+    !hasUserSelection && pods.length === 1 && container !== undefined && containers?.length === 1
   // biome-ignore lint/correctness/useExhaustiveDependencies: open once, as soon as the target is unambiguous
   useEffect(() => {
-    if (isUnambiguous) open(option)
+    if (isUnambiguous) open(container)
   }, [isUnambiguous])
   if (isUnambiguous) return null
   const failure = getWatchFailure({ value, error })
   if (failure !== null) return renderErrorDialog(title, failure.message, onClose)
   if (containers === null) return <LoadingDialog title={title} onClose={onClose} />
-  if (option === undefined) return renderErrorDialog(title, `No container in ${pod} is running.`, onClose)
+  if (container === undefined) return renderErrorDialog(title, `No container in ${pod} is running.`, onClose)
   return (
     <ConfirmDialog
       title={title}
       onClose={onClose}
-      primary={{ text: actionLabels[kind], autoFocus: true, onPress: () => open(option) }}
+      primary={{ text: actionLabels[kind], autoFocus: true, onPress: () => open(container) }}
     >
       <div className="stack gap-3">
         <p className={styles.location} data-context-color={entry?.color ?? 0}>
@@ -139,11 +139,11 @@ function ContainerPicker(props: ContainerPickerProps) {
             label: visibleText(name),
             detail: `${visibleText(image)}${isRunning ? '' : ', not running'}`,
           }))}
-          value={option.name}
+          value={container.name}
           onChange={setSelectedName}
         />
-        {!option.isRunning && <Chip tone="warning">not running</Chip>}
-        {kind === 'attach' && !option.hasInput && (
+        {!container.isRunning && <Chip tone="warning">not running</Chip>}
+        {kind === 'attach' && !container.hasInput && (
           <p className={styles.hint}>
             This container does not have stdin: true, so you can only view its output.
           </p>

@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { TerminalControl } from './control.ts'
 
-function createControl(name: string, isOwner: boolean, sizesSent: string[]): TerminalControl {
+function createControl(name: string, isOwner: boolean, sizeSenders: string[]): TerminalControl {
   const control: TerminalControl = new TerminalControl('terminal-1', isOwner, () => {
-    sizesSent.push(name)
+    sizeSenders.push(name)
     control.notifyResized()
   })
   onTestFinished(() => control.close())
@@ -11,14 +11,14 @@ function createControl(name: string, isOwner: boolean, sizesSent: string[]): Ter
 }
 
 it('transfers ownership to the window in which the user typed last', async () => {
-  const sizesSent: string[] = []
-  const first = createControl('first', true, sizesSent)
-  const second = createControl('second', false, sizesSent)
+  const sizeSenders: string[] = []
+  const first = createControl('first', true, sizeSenders)
+  const second = createControl('second', false, sizeSenders)
   second.notifyResized()
   second.acquire()
   await expect.poll(() => [first.isOwner, second.isOwner]).toEqual([false, true])
   first.acquire()
   first.acquire()
   await expect.poll(() => [first.isOwner, second.isOwner]).toEqual([true, false])
-  expect(sizesSent).toEqual(['first'])
+  expect(sizeSenders).toEqual(['first'])
 })

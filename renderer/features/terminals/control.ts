@@ -9,10 +9,10 @@ export class TerminalControl {
   #isSizeStale = false
 
   /** @param isOwner False for a terminal opened elsewhere, whose earlier queries were already answered. */
-  constructor(terminal: string, isOwner: boolean, sendSize: () => void) {
+  constructor(terminalId: string, isOwner: boolean, sendSize: () => void) {
     this.#isOwner = isOwner
     this.#sendSize = sendSize
-    this.#channel = new BroadcastChannel(`terminal ${terminal}`)
+    this.#channel = new BroadcastChannel(`terminal ${terminalId}`)
     this.#channel.onmessage = ({ data }) => {
       if (data === 'acquired') this.#isOwner = false
       else this.#isSizeStale = true

@@ -54,13 +54,13 @@ it('discards cleared input and sends later input', async () => {
 })
 
 it('reports a failure once and discards pending input', async () => {
-  let count = 0
+  let sendCount = 0
   const { queue, failures } = createQueue(() => {
-    count++
+    sendCount++
     return Promise.reject(new Error('connection closed'))
   })
   queue.push('x'.repeat(100_000))
   await new Promise(resolve => setTimeout(resolve))
-  expect(count).toBe(1)
+  expect(sendCount).toBe(1)
   expect(failures).toHaveLength(1)
 })

@@ -20,8 +20,8 @@ export class InputQueue {
   readonly #encoder = new TextEncoder()
   #pending: Uint8Array[] = []
   #isSending = false
-  #sent = 0
-  #total = 0
+  #sentBytes = 0
+  #totalBytes = 0
 
   constructor(options: InputQueueOptions) {
     this.#options = options
@@ -31,14 +31,14 @@ export class InputQueue {
     const bytes = typeof input === 'string' ? this.#encoder.encode(input) : input
     if (bytes.length === 0) return
     this.#pending.push(bytes)
-    this.#total += bytes.length
+    this.#totalBytes += bytes.length
     if (!this.#isSending) void this.#drain()
   }
 
   /** Discards unsent input. */
   clear(): void {
     this.#pending = []
-    this.#total = this.#sent
+    this.#totalBytes = this.#sentBytes
   }
 
   async #drain(): Promise<void> {
@@ -46,16 +46,16 @@ export class InputQueue {
     try {
       for (let chunk = this.#nextChunk(); chunk !== null; chunk = this.#nextChunk()) {
         await this.#options.send(chunk)
-        this.#sent += chunk.length
-        this.#options.onProgress({ sent: this.#sent, total: this.#total })
+        this.#sentBytes += chunk.length
+        this.#options.onProgress({ sent: this.#sentBytes, total: this.#totalBytes })
       }
     } catch (error) {
       this.clear()
       this.#options.onError(error)
     }
     this.#isSending = false
-    this.#sent = 0
-    this.#total = 0
+    this.#sentBytes = 0
+    this.#totalBytes = 0
     this.#options.onProgress({ sent: 0, total: 0 })
     if (this.#pending.length > 0) void this.#drain()
   }

@@ -14,8 +14,8 @@ it.each([
   ['a\u001b[201~b', 1, 1],
   ['a\u202eb\u200b', 1, 2],
   ['a\u0003', 1, 1],
-])('warns about %j', (text, lines, hidden) => {
-  expect(getPasteWarning(text)).toEqual({ text, lines, hasNewline: /[\r\n]/.test(text), hiddenCount: hidden })
+])('warns about %j', (text, lines, hiddenCount) => {
+  expect(getPasteWarning(text)).toEqual({ text, lines, hasNewline: /[\r\n]/.test(text), hiddenCount })
 })
 
 it('converts newlines to carriage returns and strips control characters', () => {

@@ -46,8 +46,8 @@ export class TerminalScreen {
   readonly #container: HTMLElement
   readonly #listener: ScreenListener
   readonly #terminal: Terminal
-  readonly #fit = new FitAddon()
-  readonly #search = new SearchAddon()
+  readonly #fitAddon = new FitAddon()
+  readonly #searchAddon = new SearchAddon()
   readonly #observer = new ResizeObserver(() => this.fit())
   readonly #unsubscribeTheme: () => void
 
@@ -125,32 +125,32 @@ export class TerminalScreen {
   /** Resizes the terminal to fill its container. Does nothing while hidden. */
   fit(): void {
     if (this.#container.clientHeight === 0) return
-    this.#fit.fit()
+    this.#fitAddon.fit()
   }
 
   find(text: string, isBackward: boolean, isIncremental: boolean): void {
     if (text === '') {
-      this.#search.clearDecorations()
+      this.#searchAddon.clearDecorations()
       this.#listener.onSearchResults(-1, 0)
       return
     }
-    const match = resolveHexColor(this.#container, 'warning-wash')
-    const activeMatch = resolveHexColor(this.#container, 'warning')
+    const matchColor = resolveHexColor(this.#container, 'warning-wash')
+    const activeMatchColor = resolveHexColor(this.#container, 'warning')
     const decorations = {
-      matchBackground: match,
-      matchBorder: activeMatch,
-      matchOverviewRuler: match,
-      activeMatchBackground: activeMatch,
-      activeMatchColorOverviewRuler: activeMatch,
+      matchBackground: matchColor,
+      matchBorder: activeMatchColor,
+      matchOverviewRuler: matchColor,
+      activeMatchBackground: activeMatchColor,
+      activeMatchColorOverviewRuler: activeMatchColor,
     }
-    if (isBackward) this.#search.findPrevious(text, { decorations })
-    else this.#search.findNext(text, { decorations, incremental: isIncremental })
+    if (isBackward) this.#searchAddon.findPrevious(text, { decorations })
+    else this.#searchAddon.findNext(text, { decorations, incremental: isIncremental })
   }
 
   #loadAddons(): void {
     const terminal = this.#terminal
-    terminal.loadAddon(this.#fit)
-    terminal.loadAddon(this.#search)
+    terminal.loadAddon(this.#fitAddon)
+    terminal.loadAddon(this.#searchAddon)
     terminal.loadAddon(new Unicode11Addon())
     terminal.unicode.activeVersion = '11'
     terminal.loadAddon(new WebLinksAddon((event, url) => this.#openLink(event, url)))
@@ -163,7 +163,7 @@ export class TerminalScreen {
       this.#listener.onInput(Uint8Array.from(text, character => character.charCodeAt(0))),
     )
     terminal.onResize(({ cols, rows }) => this.#listener.onResize(cols, rows))
-    this.#search.onDidChangeResults(({ resultIndex, resultCount }) =>
+    this.#searchAddon.onDidChangeResults(({ resultIndex, resultCount }) =>
       this.#listener.onSearchResults(resultIndex, resultCount),
     )
     terminal.attachCustomKeyEventHandler(event => this.#shouldForwardKey(event))

@@ -63,15 +63,15 @@ export function useTerminalScreen(
   // biome-ignore lint/correctness/useExhaustiveDependencies: font size changes must not recreate the screen
   useEffect(() => {
     if (containerRef.current === null) return
-    const screen = createScreenSession(containerRef.current, {
+    const newSession = createScreenSession(containerRef.current, {
       fontSize,
       getTerminal: () => latest.current,
       update,
     })
-    session.current = screen
+    session.current = newSession
     return () => {
       session.current = null
-      screen.close()
+      newSession.close()
     }
   }, [containerRef, id, isTty, update])
   useEffect(() => session.current?.screen.setFontSize(fontSize), [fontSize])
@@ -112,7 +112,7 @@ function createScreenSession(
     onError: announceError,
     onProgress: progress => update({ progress }),
   })
-  const line = isTty ? null : new LineInput()
+  const lineInput = isTty ? null : new LineInput()
   const sendSize = () => {
     // A hidden screen has no real size, and another window may be showing the terminal.
     if (isOpen() && container.clientHeight > 0) {
@@ -127,9 +127,9 @@ function createScreenSession(
   const send = (input: string | Uint8Array) => {
     control.acquire()
     if (!isOpen()) return
-    if (line === null || typeof input !== 'string') queue.push(input)
+    if (lineInput === null || typeof input !== 'string') queue.push(input)
     else {
-      const { echo, input: text, isEof } = line.type(input)
+      const { echo, input: text, isEof } = lineInput.type(input)
       if (echo !== '') screen.write(echo)
       queue.push(text)
       if (isEof) engine.call('terminals.endInput', { id }).catch(announceError)

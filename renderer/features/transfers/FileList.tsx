@@ -90,7 +90,7 @@ interface RowProps {
 const dateFormat = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' })
 
 function Row({ id, file, isActive, onPress, onOpen }: RowProps) {
-  const { name, type, size, mode, modified, target } = file
+  const { name, type, size, mode, modifiedAt, target } = file
   const isOpenable = isFolder(file)
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the parent listbox handles the keyboard
@@ -116,7 +116,9 @@ function Row({ id, file, isActive, onPress, onOpen }: RowProps) {
       <span className="figure-text align-right">
         {type === 'file' && mode !== '' ? formatBytes(size) : ''}
       </span>
-      <span className="figure-text align-right">{modified === null ? '' : dateFormat.format(modified)}</span>
+      <span className="figure-text align-right">
+        {modifiedAt === null ? '' : dateFormat.format(modifiedAt)}
+      </span>
       <span className={styles.mono}>{mode}</span>
     </div>
   )

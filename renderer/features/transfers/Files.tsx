@@ -30,7 +30,7 @@ export function Files({ target, initialFolder, objectRef, onClose }: FilesProps)
   const [direction, setDirection] = useState<Direction>('fromContainer')
   const [localPath, setLocalPath] = useState('~/')
   const starter = useStartTransfer(target, onClose)
-  const debug = () => {
+  const openDebugDialog = () => {
     onClose()
     openStreamDialog({ type: 'debug', context: target.context, objectRef })
   }
@@ -52,7 +52,7 @@ export function Files({ target, initialFolder, objectRef, onClose }: FilesProps)
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: only handles the Copy button's shortcut
     <div className="stack gap-3" onKeyDown={onKeyDown}>
-      <Browser browser={browser} onDebug={debug} />
+      <Browser browser={browser} onDebug={openDebugDialog} />
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as a row */}
       <div className="button-group" role="group" aria-label="Direction">
         {directions.map(({ id, title }) => (
@@ -81,7 +81,7 @@ export function Files({ target, initialFolder, objectRef, onClose }: FilesProps)
           starter.clear()
         }}
         onStart={start}
-        onDebug={debug}
+        onDebug={openDebugDialog}
       />
       <div className="action-row">
         <Button onPress={onClose}>Close</Button>

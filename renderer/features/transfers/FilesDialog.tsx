@@ -112,7 +112,7 @@ function PodFiles({ context, objectRef, containers, isDeleted, onClose }: PodFil
         <Files
           key={selected.name}
           target={{ context, namespace, pod, container: selected.name }}
-          initialFolder={selected.folder}
+          initialFolder={selected.workingDir}
           objectRef={objectRef}
           onClose={onClose}
         />

@@ -12,8 +12,8 @@ export function TransferActions({ transfer }: TransferActionsProps) {
   const { id, phase, source, destination, reason } = transfer
   const { run, isBusy } = useAction(announceError)
   const name = basename(source) || source
-  const button = (text: string, label: string, task: () => Promise<unknown>, successMessage: string) => {
-    const onPress = () => run(() => task().then(() => announce(successMessage)))
+  const renderButton = (text: string, label: string, task: () => Promise<unknown>, message: string) => {
+    const onPress = () => run(() => task().then(() => announce(message)))
     return (
       <Button variant="quiet" label={label} isDisabled={isBusy} onPress={onPress}>
         {text}
@@ -23,7 +23,7 @@ export function TransferActions({ transfer }: TransferActionsProps) {
   const cancel = () => engine.call('transfers.cancel', { id })
   const remove = () => engine.call('transfers.remove', { id })
   if (phase === 'running')
-    return button('Cancel', `Cancel transfer of ${name}`, cancel, `Canceled transfer of ${name}`)
+    return renderButton('Cancel', `Cancel transfer of ${name}`, cancel, `Canceled transfer of ${name}`)
   const alreadyExists = reason?.reason === 'AlreadyExists'
   const retry = async () => {
     const { context, namespace, pod, container, direction } = transfer
@@ -35,8 +35,8 @@ export function TransferActions({ transfer }: TransferActionsProps) {
     <>
       {phase !== 'done' &&
         (alreadyExists
-          ? button('Overwrite', `Overwrite ${destination}`, retry, `Copying ${name}`)
-          : button('Copy again', `Copy ${name} again`, retry, `Copying ${name}`))}
+          ? renderButton('Overwrite', `Overwrite ${destination}`, retry, `Copying ${name}`)
+          : renderButton('Copy again', `Copy ${name} again`, retry, `Copying ${name}`))}
       <Button
         variant="quiet"
         label={`Copy path ${destination}`}
@@ -44,7 +44,7 @@ export function TransferActions({ transfer }: TransferActionsProps) {
       >
         Copy path
       </Button>
-      {button('Remove', `Remove transfer of ${name}`, remove, `Removed transfer of ${name}`)}
+      {renderButton('Remove', `Remove transfer of ${name}`, remove, `Removed transfer of ${name}`)}
     </>
   )
 }

@@ -34,9 +34,9 @@ export function formatTransferred({ bytes, totalBytes }: Pick<Transfer, 'bytes' 
  * @param now Milliseconds since the epoch.
  */
 export function formatRate(transfer: Transfer, now: number): string {
-  const { phase, bytes, totalBytes, bytesPerSecond, files, startedAt, endedAt } = transfer
+  const { phase, bytes, totalBytes, bytesPerSecond, fileCount, startedAt, endedAt } = transfer
   if (phase !== 'running')
-    return `${pluralize(files, 'entry', 'entries')} in ${formatElapsed((endedAt ?? now) - startedAt)}`
+    return `${pluralize(fileCount, 'entry', 'entries')} in ${formatElapsed((endedAt ?? now) - startedAt)}`
   if (bytesPerSecond === 0) return now - startedAt > stallThresholdMs ? 'stalled' : 'starting'
   const remainingSeconds =
     totalBytes === null || totalBytes <= bytes ? null : (totalBytes - bytes) / bytesPerSecond

@@ -13,7 +13,12 @@ it.each([
 
 it('sorts folders and links to folders first, in natural order', () => {
   const file = (name: string, overrides: Partial<ContainerFile> = {}): ContainerFile => ({
-    name, type: 'file', size: 1, mode: '', modified: null, target: '',
+    name,
+    type: 'file',
+    size: 1,
+    mode: '',
+    modifiedAt: null,
+    target: '',
     ...overrides,
   })
   const files = [
@@ -27,9 +32,22 @@ it('sorts folders and links to folders first, in natural order', () => {
 })
 
 const transfer = (overrides: Partial<Transfer>): Transfer => ({
-  id: '', context: 'dev', namespace: 'shop', pod: 'web-0', container: 'app', direction: 'toContainer',
-  source: '/a', destination: '/b', phase: 'running', bytes: 0, totalBytes: null, bytesPerSecond: 0,
-  files: 0, skipped: [], skippedCount: 0, startedAt: 0,
+  id: '',
+  context: 'dev',
+  namespace: 'shop',
+  pod: 'web-0',
+  container: 'app',
+  direction: 'toContainer',
+  source: '/a',
+  destination: '/b',
+  phase: 'running',
+  bytes: 0,
+  totalBytes: null,
+  bytesPerSecond: 0,
+  fileCount: 0,
+  skipped: [],
+  skippedCount: 0,
+  startedAt: 0,
   ...overrides,
 })
 
@@ -48,7 +66,9 @@ describe('transfer formatting', () => {
       '2 MB/s, 5s left',
     )
     expect(formatRate(transfer({ bytes: 1e6, bytesPerSecond: 2e6 }), 5000)).toBe('2 MB/s')
-    expect(formatRate(transfer({ phase: 'done', files: 1, endedAt: 1234 }), 9999)).toBe('1 entry in 1.2 s')
+    expect(formatRate(transfer({ phase: 'done', fileCount: 1, endedAt: 1234 }), 9999)).toBe(
+      '1 entry in 1.2 s',
+    )
   })
 
   it('warns if entries were skipped', () => {

@@ -32,7 +32,7 @@ export function useStartTransfer(target: ContainerTarget, onStarted: () => void)
   const handledId = useRef('')
   useEffect(() => {
     if (transfer === undefined || handledId.current === transfer.id) return
-    const hasStarted = transfer.files > 0 || transfer.bytes > 0 || transfer.skippedCount > 0
+    const hasStarted = transfer.fileCount > 0 || transfer.bytes > 0 || transfer.skippedCount > 0
     if (transfer.phase === 'running' && !hasStarted) return
     handledId.current = transfer.id
     setId('')

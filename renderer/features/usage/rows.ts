@@ -103,7 +103,7 @@ export function toNodeRows(nodes: readonly NodeUsage[]): readonly LocalRow[] {
     key: node.name,
     namespace: '',
     name: node.name,
-    cells: [node.name, node.status, node.pods, node.allocatable.pods],
+    cells: [node.name, node.status, node.podCount, node.allocatable.pods],
     metrics: buildMetricCells(node, 'allocatable', unit => {
       const value = node.allocatable[unit]
       return value === null ? null : { value, name: 'allocatable' }
@@ -116,7 +116,12 @@ export function toNamespaceRows(namespaces: readonly NamespaceUsage[]): readonly
     key: namespace.name,
     namespace: '',
     name: namespace.name,
-    cells: [namespace.name, namespace.pods, namespace.incomplete, formatQuotaUsage(namespace.quotas)],
+    cells: [
+      namespace.name,
+      namespace.podCount,
+      namespace.incompleteCount,
+      formatQuotaUsage(namespace.quotas),
+    ],
     metrics: buildMetricCells(namespace, 'quota', (unit, field) => findQuota(namespace.quotas, unit, field)),
   }))
 }
@@ -140,11 +145,11 @@ export function toPodRows(pods: readonly PodUsage[]): readonly LocalRow[] {
 function findQuota(quotas: readonly QuotaEntry[], unit: Unit, field: 'requests' | 'limits') {
   const names = field === 'requests' ? [unit, `requests.${unit}`] : [`limits.${unit}`]
   const matching = quotas.filter(({ resource }) => names.includes(resource))
-  const tightest = matching.reduce<QuotaEntry | null>(
+  const strictest = matching.reduce<QuotaEntry | null>(
     (min, quota) => (min === null || quota.hard < min.hard ? quota : min),
     null,
   )
-  return tightest === null ? null : { value: tightest.hard, name: `in quota ${tightest.quota}` }
+  return strictest === null ? null : { value: strictest.hard, name: `in quota ${strictest.quota}` }
 }
 
 function formatQuotaUsage(quotas: readonly QuotaEntry[]): string {

@@ -56,7 +56,7 @@ interface DryRunResultProps extends Pick<EditDiffProps, 'onUpdateStatus' | 'isRe
 
 function DryRunResult({ plan, isReviewing, onRecreate, onUpdateStatus }: DryRunResultProps) {
   const mainStep = getMainStep(plan.steps)
-  const states = Map.groupBy(
+  const statusGroups = Map.groupBy(
     getListedSteps(plan.steps).map(step => getStepStatus(step)),
     ({ text }) => text,
   )
@@ -65,7 +65,7 @@ function DryRunResult({ plan, isReviewing, onRecreate, onUpdateStatus }: DryRunR
       <div className={styles.sideHeader}>
         <span>Dry run result</span>
         <span className="spacer" />
-        {[...states].map(([text, group]) => (
+        {[...statusGroups].map(([text, group]) => (
           <Chip key={text} tone={group[0]?.tone}>
             {mainStep === null ? `${text}: ${group.length}` : text}
           </Chip>
@@ -73,7 +73,7 @@ function DryRunResult({ plan, isReviewing, onRecreate, onUpdateStatus }: DryRunR
         {plan.steps.some(step => step.isStatusIgnored) && !plan.isReadOnly && (
           <Button onPress={onUpdateStatus}>Update status…</Button>
         )}
-        {onRecreate !== null && (mainStep?.immutable.length ?? 0) > 0 && !plan.isReadOnly && (
+        {onRecreate !== null && (mainStep?.immutableChanges.length ?? 0) > 0 && !plan.isReadOnly && (
           <Button onPress={onRecreate}>Delete and recreate…</Button>
         )}
       </div>
@@ -89,12 +89,12 @@ function DryRunResult({ plan, isReviewing, onRecreate, onUpdateStatus }: DryRunR
 /** Debounced so that diffing a long text does not slow down typing. */
 const diffDebounceMs = 150
 
-function LocalDiff({ draftState: { draft, text, baseText: base } }: { readonly draftState: DraftState }) {
-  const [{ original, edited }, setCompared] = useState({ original: base, edited: text })
+function LocalDiff({ draftState: { draft, text, baseText } }: { readonly draftState: DraftState }) {
+  const [{ original, edited }, setCompared] = useState({ original: baseText, edited: text })
   useEffect(() => {
-    const timer = setTimeout(() => setCompared({ original: base, edited: text }), diffDebounceMs)
+    const timer = setTimeout(() => setCompared({ original: baseText, edited: text }), diffDebounceMs)
     return () => clearTimeout(timer)
-  }, [base, text])
+  }, [baseText, text])
   const rows = useMemo(() => (edited === original ? [] : diffTexts(original, edited)), [original, edited])
   if (draft?.ref === null && rows.length === 0)
     return (

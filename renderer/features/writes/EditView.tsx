@@ -21,7 +21,7 @@ import { EditDiff } from './EditDiff.tsx'
 import { EditFooter } from './EditFooter.tsx'
 import { EditHeader } from './EditHeader.tsx'
 import { EditNotices } from './EditNotices.tsx'
-import { getTextForm, type MethodName } from './methods.ts'
+import { getValidationMode, type MethodName } from './methods.ts'
 import { PlanReview } from './PlanReview.tsx'
 import { RecreateDialog } from './RecreateDialog.tsx'
 import { useDraft } from './useDraft.ts'
@@ -60,9 +60,10 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
   const editorProps = { context, draftState, planner }
   const cel = useCelOptions(context)
   const { plan } = planner
-  const form = getTextForm(planner.choices.name, draft?.ref !== null)
+  const textFormat = getValidationMode(planner.choices.name, draft?.ref !== null)
   const [reviewPlan, setReviewPlan] = useState<Plan | null>(null)
-  const isMergePaused = planner.isBusy || reviewPlan !== null || draft?.state === 'sent' || form === 'patch'
+  const isMergePaused =
+    planner.isBusy || reviewPlan !== null || draft?.state === 'sent' || textFormat === 'patch'
   const liveMerge = useLiveMerge(draftState, editor, isMergePaused)
   const { review, conflictsRef } = useReviewFlow(planner, setReviewPlan)
   const recreate = useRecreate(plan, () => review('create'))
@@ -97,7 +98,7 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
               text={text}
               autoFocus
               placeholder="Paste or type YAML. Separate documents with ---"
-              validationMode={form}
+              validationMode={textFormat}
               cel={cel}
               isReadOnly={isSending}
               problems={planner.problems}
@@ -110,7 +111,7 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
           <EditDiff
             draftState={draftState}
             plan={plan}
-            isPatch={form === 'patch'}
+            isPatch={textFormat === 'patch'}
             isReviewing={reviewPlan !== null}
             onRecreate={recreate.start}
             onUpdateStatus={updateStatus}
@@ -158,12 +159,12 @@ function describeEmptyPlan({ steps }: Plan): string {
 }
 
 /** Captures the plan for a delete-and-recreate, so that it survives later changes to the text. */
-function useRecreate(current: Plan | null, onCreate: () => void) {
+function useRecreate(currentPlan: Plan | null, onCreate: () => void) {
   const [plan, setPlan] = useState<Plan | null>(null)
   const latest = useLatest(onCreate)
   const close = useCallback(() => setPlan(null), [])
   const create = useCallback(() => latest.current(), [])
-  return { plan, start: () => setPlan(current), create, close }
+  return { plan, start: () => setPlan(currentPlan), create, close }
 }
 
 /** @param shortcuts Handlers for keys pressed with Ctrl or Cmd. */

@@ -16,7 +16,7 @@ import { undo } from './RunResult.tsx'
 import styles from './Writes.module.css'
 
 const pageSize = 100
-const outcomes = { done: 'good', failed: 'bad', unknown: 'unknown' } as const
+const outcomeTones = { done: 'good', failed: 'bad', unknown: 'unknown' } as const
 
 /** Lists the changes that Gatehouse applied, newest first, with Undo where available. */
 export function HistoryView({ context }: ContextProps) {
@@ -106,7 +106,7 @@ function HistoryRow({ entry }: { readonly entry: WriteHistoryEntry }) {
         </td>
         <td title={entry.contextName}>{label}</td>
         <td>
-          <Chip tone={outcomes[entry.outcome]}>{entry.outcome}</Chip>
+          <Chip tone={outcomeTones[entry.outcome]}>{entry.outcome}</Chip>
         </td>
         <td className="growing-cell">
           {fields.slice(0, 3).join(', ')}

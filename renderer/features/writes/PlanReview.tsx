@@ -47,7 +47,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
   const isConfirmed = plan.confirmation === null || confirmation === plan.confirmation.text
   // The context can become read-only while the review is open.
   const isReadOnly = plan.isReadOnly || entry?.isReadOnly === true
-  const isReady = plan.canSend && !isReadOnly && isConfirmed && selected.size > 0 && !isBusy
+  const canSend = plan.canSend && !isReadOnly && isConfirmed && selected.size > 0 && !isBusy
   const content = useRef<HTMLDivElement>(null)
   // Focus the content rather than a button, so that a stray key press cannot apply the plan.
   useEffect(() => {
@@ -59,7 +59,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
       if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
       event.preventDefault()
       event.stopPropagation()
-      if (isReady && !event.repeat) void send()
+      if (canSend && !event.repeat) void send()
     }
     document.addEventListener('keydown', onKeyDown, true)
     return () => document.removeEventListener('keydown', onKeyDown, true)
@@ -81,7 +81,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
       primary={{
         text: <span title={entry?.name}>{isDeletion ? `Delete from ${name}` : `Apply to ${name}`}</span>,
         keys: 'Mod ↵',
-        isDisabled: !isReady,
+        isDisabled: !canSend,
         onPress: () => void send(),
       }}
     >

@@ -23,12 +23,12 @@ export interface RecreateDialogProps extends EditorProps {
  * the creation are each reviewed and confirmed separately.
  */
 export function RecreateDialog({ context, plan, draftState, onCreate, onClose }: RecreateDialogProps) {
-  const [deletion, setDeletion] = useState<Plan | null>(null)
+  const [deletionPlan, setDeletionPlan] = useState<Plan | null>(null)
   const [isSent, setIsSent] = useState(false)
   const [error, setError] = useState<string | null>(null)
   const { canCreate, warning } = useCreateDryRun(context, draftState)
   const isDeleted = draftState.draft?.liveState === 'gone'
-  const step = plan.steps.find(({ immutable }) => immutable.length > 0)
+  const step = plan.steps.find(({ immutableChanges }) => immutableChanges.length > 0)
   useEffect(() => {
     if (!isSent || !isDeleted) return
     onCreate()
@@ -40,12 +40,12 @@ export function RecreateDialog({ context, plan, draftState, onCreate, onClose }:
         Waiting for the object to be deleted. You will then review the draft as a new object.
       </Banner>
     )
-  if (deletion !== null)
+  if (deletionPlan !== null)
     return (
       <PlanReview
-        key={deletion.id}
-        plan={deletion}
-        onClose={() => setDeletion(null)}
+        key={deletionPlan.id}
+        plan={deletionPlan}
+        onClose={() => setDeletionPlan(null)}
         onSent={() => setIsSent(true)}
       />
     )
@@ -59,7 +59,7 @@ export function RecreateDialog({ context, plan, draftState, onCreate, onClose }:
         isDisabled: ref === null || !canCreate,
         onPress: () => {
           if (ref !== null)
-            planDeletion(context, ref).then(setDeletion, problem => setError(errorBody(problem).message))
+            planDeletion(context, ref).then(setDeletionPlan, problem => setError(errorBody(problem).message))
         },
       }}
     >
@@ -67,7 +67,7 @@ export function RecreateDialog({ context, plan, draftState, onCreate, onClose }:
         {warning !== null && <Banner tone="bad">{warning}</Banner>}
         {error !== null && <Banner tone="bad">{error}</Banner>}
         <p>
-          {`To change immutable fields (${(step?.immutable ?? []).map(({ field }) => field).join(', ')}), you must recreate the object:`}
+          {`To change immutable fields (${(step?.immutableChanges ?? []).map(({ field }) => field).join(', ')}), you must recreate the object:`}
         </p>
         <ol className={styles.stages}>
           <li>Review and confirm the deletion of the object and its dependents.</li>

@@ -10,7 +10,7 @@ import styles from './Writes.module.css'
 /** Shows the result of one request, with an Undo button. */
 export function RunResult({ run, step }: { readonly run: Run; readonly step: RunStep }) {
   const { text, tone } = stepPhaseLabels[step.phase]
-  const { entry, ref } = step
+  const { entryId, ref } = step
   return (
     <li className={styles.result}>
       <Chip tone={tone}>{text}</Chip>
@@ -23,8 +23,8 @@ export function RunResult({ run, step }: { readonly run: Run; readonly step: Run
         ))}
         <RunResponse run={run.id} step={step} />
       </div>
-      {entry !== undefined && step.phase === 'done' && (
-        <Button variant="quiet" label={`Undo ${step.title}`} onPress={() => void undo([entry])}>
+      {entryId !== undefined && step.phase === 'done' && (
+        <Button variant="quiet" label={`Undo ${step.title}`} onPress={() => void undo([entryId])}>
           Undo…
         </Button>
       )}

@@ -12,8 +12,8 @@ export function RunsPanel() {
   const runs = useStream('writes.runs', {}).value
   const selectedId = useSelectedRun()
   if (runs === null) return null
-  const current = runs.find(({ id }) => id === selectedId) ?? runs.at(-1)
-  if (current === undefined)
+  const selectedRun = runs.find(({ id }) => id === selectedId) ?? runs.at(-1)
+  if (selectedRun === undefined)
     return (
       <EmptyState
         title="No recent changes"
@@ -22,7 +22,7 @@ export function RunsPanel() {
     )
   return (
     <section className="pane" aria-label="Change results">
-      <RunDetail key={current.id} summary={current} runs={runs} />
+      <RunDetail key={selectedRun.id} summary={selectedRun} runs={runs} />
     </section>
   )
 }
@@ -46,8 +46,8 @@ function RunDetail({ summary, runs }: RunDetailProps) {
   const run = useStream('writes.run', { id: summary.id }).value
   const entry = useContextEntry(summary.context)
   if (run === null) return null
-  const remaining = run.counts.waiting + run.counts.sending + run.counts.held
-  const finished = run.steps.length - remaining
+  const remainingCount = run.counts.waiting + run.counts.sending + run.counts.held
+  const finishedCount = run.steps.length - remainingCount
   const steps = run.steps.toSorted(
     (a, b) => Number(attentionPhases.has(b.phase)) - Number(attentionPhases.has(a.phase)),
   )
@@ -65,7 +65,7 @@ function RunDetail({ summary, runs }: RunDetailProps) {
             className={styles.progress}
             aria-label="Progress"
             max={run.steps.length}
-            value={finished}
+            value={finishedCount}
           />
         )}
         <span className="spacer" />
@@ -96,7 +96,7 @@ function RunDetail({ summary, runs }: RunDetailProps) {
 function RunActions({ run: { id, phase, canResume, counts, steps } }: { readonly run: Run }) {
   if (phase === 'running')
     return <Button onPress={() => callRunMethod('writes.cancelRun', { id })}>Cancel</Button>
-  const entries = steps.flatMap(({ entry }) => entry ?? [])
+  const entries = steps.flatMap(({ entryId }) => entryId ?? [])
   return (
     <>
       {canResume && counts.waiting + counts.held > 0 && (

@@ -67,7 +67,7 @@ function Request({
 /** Shows errors, immutable fields and server warnings. */
 function StepNotes({ step, links, isSidePane }: StepDetailProps) {
   const namespace = step.ref?.namespace ?? ''
-  const { problem, immutable, conflicts, warnings, isPreviewed, position, pods } = step
+  const { problem, immutableChanges, conflicts, warnings, isPreviewed, position, pods } = step
   return (
     <>
       {problem !== undefined && (
@@ -83,12 +83,12 @@ function StepNotes({ step, links, isSidePane }: StepDetailProps) {
             {`Takes ownership of ${group.map(({ field }) => field).join(', ')} from ${managers}.`}
           </Banner>
         ))}
-      {pods !== undefined && pods.outlook !== 'allowed' && (
-        <Banner tone={pods.outlook === 'denied' ? 'bad' : 'unknown'}>
-          {`${podResults[pods.outlook].sentence} ${pods.cause}`}
+      {pods !== undefined && pods.outcome !== 'allowed' && (
+        <Banner tone={pods.outcome === 'denied' ? 'bad' : 'unknown'}>
+          {`${podResults[pods.outcome].sentence} ${pods.cause}`}
         </Banner>
       )}
-      {immutable.map(({ field, before, after }) => (
+      {immutableChanges.map(({ field, before, after }) => (
         <div key={field} className={styles.change}>
           <Values field={field} before={before} after={after} />
           <Chip tone="bad">immutable</Chip>
@@ -161,15 +161,15 @@ function StepDiff({ step, isSidePane = false }: Omit<StepDetailProps, 'links'>) 
   const [isUnified, setIsUnified] = useState(isSidePane || step.live === null || step.result === null)
   const rows = useDiffRows(step.live, step.result)
   // A rejected or unpreviewed request has no result, which must not be shown as a deletion.
-  const isRemoval = step.method === 'DELETE'
-  if (rows === null || step.problem !== undefined || (step.result === null && !isRemoval)) return null
+  const isDeletion = step.method === 'DELETE'
+  if (rows === null || step.problem !== undefined || (step.result === null && !isDeletion)) return null
   if (step.isStatusIgnored && step.changes.length === 0) return null
   // A subresource response has a different kind, so it cannot be diffed against the object.
   if (step.live !== null && step.result !== null && step.live.kind !== step.result.kind) return null
   const Diff = isUnified ? UnifiedDiff : DiffView
   return (
     <Section
-      title={isRemoval ? 'Object to delete' : step.live === null ? 'Object to create' : 'Diff'}
+      title={isDeletion ? 'Object to delete' : step.live === null ? 'Object to create' : 'Diff'}
       actions={
         <>
           <Button variant="quiet" isPressed={isUnified} onPress={() => setIsUnified(!isUnified)}>

@@ -37,8 +37,8 @@ function StepTable({ steps, links, selection }: StepsProps) {
   const query = filter.toLowerCase()
   const sendable = useMemo(() => new Set(getSendableSteps(steps)), [steps])
   const blockers = useMemo(() => findBlockers(steps), [steps])
-  const visibleSteps = getListedSteps(steps)
-  const rows = visibleSteps.filter(step =>
+  const listedSteps = getListedSteps(steps)
+  const rows = listedSteps.filter(step =>
     `${step.title} ${getStepStatus(step, blockers).text}`.toLowerCase().includes(query),
   )
   const detail = steps.find(step => step.index === detailIndex)
@@ -68,7 +68,7 @@ function StepTable({ steps, links, selection }: StepsProps) {
         <span className="spacer" />
         {selection !== null && (
           <>
-            <span className="hint-text">{`${selection.selected.size} of ${pluralize(visibleSteps.length, 'request')} selected`}</span>
+            <span className="hint-text">{`${selection.selected.size} of ${pluralize(listedSteps.length, 'request')} selected`}</span>
             <Button
               onPress={() =>
                 selection.onChange(
@@ -122,8 +122,8 @@ function StepRows({ rows, selection, onShow, sendable, blockers }: StepRowsProps
         {virtualizer.getVirtualItems().map(({ index, start }) => {
           const step = rows[index]
           if (step === undefined) return null
-          const removals = step.changes.filter(({ kind }) => kind === 'removed').length
-          const state = getStepStatus(step, blockers)
+          const removalCount = step.changes.filter(({ kind }) => kind === 'removed').length
+          const status = getStepStatus(step, blockers)
           return (
             <li key={step.index} className={styles.step} style={{ transform: `translateY(${start}px)` }}>
               <span className={styles.stepTitle}>
@@ -142,12 +142,12 @@ function StepRows({ rows, selection, onShow, sendable, blockers }: StepRowsProps
               {step.changes.length > 0 && (
                 <span className="hint-text">{pluralize(step.changes.length, 'change')}</span>
               )}
-              {removals > 0 && <Chip tone="warning">{pluralize(removals, 'removal')}</Chip>}
+              {removalCount > 0 && <Chip tone="warning">{pluralize(removalCount, 'removal')}</Chip>}
               <Chip
-                tone={state.tone}
+                tone={status.tone}
                 title={step.problem?.message ?? describeBlocker(blockers.get(step.index))}
               >
-                {state.text}
+                {status.text}
               </Chip>
               <Button variant="quiet" label={`Details of ${step.title}`} onPress={() => onShow(step.index)}>
                 Details

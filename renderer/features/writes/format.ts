@@ -49,10 +49,10 @@ export function getStepStatus(
   step: PlanStep,
   blockers: ReadonlyMap<number, PlanStep> = new Map(),
 ): { readonly text: string; readonly tone: Tone | undefined } {
-  if (step.immutable.length > 0) return { text: 'immutable field', tone: 'bad' }
+  if (step.immutableChanges.length > 0) return { text: 'immutable field', tone: 'bad' }
   if (step.problem !== undefined) return { text: 'rejected', tone: 'bad' }
   if (blockers.has(step.index)) return { text: 'blocked', tone: 'warning' }
-  const podOutcome = step.pods?.outlook ?? 'allowed'
+  const podOutcome = step.pods?.outcome ?? 'allowed'
   if (podOutcome === 'denied') return { text: podResults.denied.label, tone: 'bad' }
   if (step.conflicts.length > 0) return { text: 'takes ownership', tone: 'warning' }
   if (!step.isPreviewed && step.dependsOn.length > 0) return { text: 'has dependencies', tone: undefined }

@@ -31,7 +31,7 @@ const patchMethods: readonly Option[] = [
 ]
 
 /** Returns whether a write method expects a whole object, a partial object or a patch. */
-export function getTextForm(name: MethodName, hasObject: boolean): ValidationMode {
+export function getValidationMode(name: MethodName, hasObject: boolean): ValidationMode {
   // When editing an existing object, fields missing from the text are removed.
   if (name === 'apply') return hasObject ? 'whole' : 'partial'
   return name === 'create' || name === 'replace' ? 'whole' : 'patch'

@@ -3,9 +3,23 @@ import type { PlanStep } from '#shared/ipc/index.ts'
 import { findBlockers, getRunSteps, getSendableSteps } from './sendable.ts'
 
 const step = (index: number, dependsOn: readonly number[], overrides: Partial<PlanStep> = {}): PlanStep => ({
-  index, dependsOn, context: 'c', ref: null, kind: 'ConfigMap', title: `step ${index}`, method: 'PATCH',
-  path: '/', body: '', live: null, result: null, changes: [], conflicts: [], immutable: [],
-  warnings: [], isPreviewed: true, isUnchanged: false,
+  index,
+  dependsOn,
+  context: 'c',
+  ref: null,
+  kind: 'ConfigMap',
+  title: `step ${index}`,
+  method: 'PATCH',
+  path: '/',
+  body: '',
+  live: null,
+  result: null,
+  changes: [],
+  conflicts: [],
+  immutableChanges: [],
+  warnings: [],
+  isPreviewed: true,
+  isUnchanged: false,
   ...overrides,
 })
 const steps = [

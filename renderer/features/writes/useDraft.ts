@@ -40,14 +40,14 @@ export function useDraft(id: string): DraftState {
   const [isSaved, setIsSaved] = useState(true)
   const [saveError, setSaveError] = useState<string | null>(null)
   const [editCount, setEditCount] = useState(0)
-  const latest = useRef<string | null>(null)
+  const latestText = useRef<string | null>(null)
   const knownVersion = useRef(0)
-  const pending = useRef<string | null>(null)
+  const unsavedText = useRef<string | null>(null)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   const save = useCallback(async () => {
     clearTimeout(timer.current)
     timer.current = undefined
-    const textToSave = pending.current
+    const textToSave = unsavedText.current
     if (textToSave === null) return
     const timeout = setTimeout(
       () => setSaveError('Gatehouse is not responding. Copy your YAML before you leave this page.'),
@@ -56,8 +56,8 @@ export function useDraft(id: string): DraftState {
     try {
       const { version } = await engine.call('writes.saveDraft', { id, text: textToSave })
       knownVersion.current = Math.max(knownVersion.current, version)
-      if (pending.current === textToSave) pending.current = null
-      setIsSaved(pending.current === null)
+      if (unsavedText.current === textToSave) unsavedText.current = null
+      setIsSaved(unsavedText.current === null)
       setSaveError(null)
     } catch (cause) {
       setSaveError(errorBody(cause).message)
@@ -70,8 +70,8 @@ export function useDraft(id: string): DraftState {
     (next: string) => {
       setText(next)
       setEditCount(count => count + 1)
-      latest.current = next
-      pending.current = next
+      latestText.current = next
+      unsavedText.current = next
       setIsSaved(false)
       timer.current ??= setTimeout(() => save().catch(ignoreError), saveDelayMs)
     },
@@ -84,10 +84,10 @@ export function useDraft(id: string): DraftState {
   useEventListener(shouldConfirmUnload ? window : null, 'beforeunload', event => event.preventDefault())
   // Adopt text saved by another window, so that this window does not overwrite it.
   useEffect(() => {
-    if (value === null || pending.current !== null || value.version <= knownVersion.current) return
+    if (value === null || unsavedText.current !== null || value.version <= knownVersion.current) return
     knownVersion.current = value.version
-    if (value.text !== latest.current) setEditCount(count => count + 1)
-    latest.current = value.text
+    if (value.text !== latestText.current) setEditCount(count => count + 1)
+    latestText.current = value.text
     setText(value.text)
   }, [value])
   return {
@@ -101,15 +101,15 @@ export function useDraft(id: string): DraftState {
     change,
     applyMerge: async (next, rebased) => {
       setText(next)
-      latest.current = next
-      pending.current = next
+      latestText.current = next
+      unsavedText.current = next
       timer.current ??= setTimeout(() => save().catch(ignoreError), saveDelayMs)
       const { version } = await engine.call('writes.rebased', { id, text: next, ...rebased })
       knownVersion.current = Math.max(knownVersion.current, version)
-      if (pending.current === next) pending.current = null
-      setIsSaved(pending.current === null)
+      if (unsavedText.current === next) unsavedText.current = null
+      setIsSaved(unsavedText.current === null)
     },
-    getLatestText: () => latest.current ?? value?.text ?? '',
+    getLatestText: () => latestText.current ?? value?.text ?? '',
     save,
   }
 }

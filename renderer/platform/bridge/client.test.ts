@@ -18,11 +18,11 @@ function setUp() {
       if (message !== null) requests.push(message as Request)
     },
   }
-  const frames: (() => void)[] = []
-  const painted: (() => void)[] = []
+  const beforePaintQueue: (() => void)[] = []
+  const afterPaintQueue: (() => void)[] = []
   const scheduler: PaintScheduler = {
-    beforePaint: run => frames.push(run),
-    afterPaint: run => painted.push(run),
+    beforePaint: run => beforePaintQueue.push(run),
+    afterPaint: run => afterPaintQueue.push(run),
   }
   const timers = new Set<() => void>()
   const clock = {
@@ -46,10 +46,10 @@ function setUp() {
     reply: (reply: Reply) => {
       for (const frame of encode(reply)) events?.frame(frame)
     },
-    runBeforePaint: () => drain(frames),
-    paint: () => drain(painted),
+    runBeforePaint: () => drain(beforePaintQueue),
+    runAfterPaint: () => drain(afterPaintQueue),
     timers,
-    types: () => requests.splice(0).map(request => request.type),
+    drainRequestTypes: () => requests.splice(0).map(request => request.type),
   }
 }
 
@@ -78,7 +78,11 @@ describe('calls', () => {
     const engine = setUp()
     engine.ready()
     const call = engine.client.call('contexts.open', { context: 'c' })
-    engine.reply({ type: 'error', id: engine.requests[0]!.id, error: { kind: 'denied', message: 'forbidden' } })
+    engine.reply({
+      type: 'error',
+      id: engine.requests[0]!.id,
+      error: { kind: 'denied', message: 'forbidden' },
+    })
     await expect(call).rejects.toMatchObject({ body: { kind: 'denied' } })
   })
 
@@ -89,7 +93,7 @@ describe('calls', () => {
     const call = engine.client.call('contexts.open', { context: 'c' }, controller.signal)
     controller.abort()
     await expect(call).rejects.toMatchObject({ body: { kind: 'cancelled' } })
-    expect(engine.types()).toEqual(['call', 'cancel'])
+    expect(engine.drainRequestTypes()).toEqual(['call', 'cancel'])
   })
 
   it('fails an in-flight call when the connection is lost', async () => {
@@ -121,8 +125,8 @@ describe('streams', () => {
     expect(recorder.received).toEqual([])
     engine.runBeforePaint()
     expect(recorder.received).toEqual(['a'])
-    expect(engine.types()).toEqual(['open'])
-    engine.paint()
+    expect(engine.drainRequestTypes()).toEqual(['open'])
+    engine.runAfterPaint()
     expect(engine.requests).toEqual([{ type: 'ack', id, revision: 1 }])
   })
 
@@ -193,11 +197,11 @@ describe('streams', () => {
     const id = engine.requests[0]!.id
     engine.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
     engine.runBeforePaint()
-    engine.paint()
-    expect(engine.types()).toEqual(['open'])
+    engine.runAfterPaint()
+    expect(engine.drainRequestTypes()).toEqual(['open'])
     expect(engine.timers.size).toBe(1)
     stream.setBackground(false)
-    expect(engine.types()).toEqual(['ack'])
+    expect(engine.drainRequestTypes()).toEqual(['ack'])
     expect(engine.timers.size).toBe(0)
   })
 
@@ -217,7 +221,7 @@ describe('streams', () => {
     const engine = setUp()
     engine.ready()
     engine.client.openStream('settings.get', {}, createRecorder()).close()
-    expect(engine.types()).toEqual(['open', 'close'])
+    expect(engine.drainRequestTypes()).toEqual(['open', 'close'])
     expect(engine.client.activeCount).toBe(0)
   })
 })

@@ -11,7 +11,7 @@ declare global {
   }
 }
 
-const sessionKey: KeyStore = {
+const sessionKeyStore: KeyStore = {
   read: () => sessionStorage.getItem('gatehouse.session'),
   write: key => sessionStorage.setItem('gatehouse.session', key),
 }
@@ -34,7 +34,7 @@ function createTransport(): Transport {
   return createSocketTransport({
     connect: () => new WebSocket(`${location.origin.replace(/^http/, 'ws')}/ws`) as SocketLike,
     token,
-    session: sessionKey,
+    session: sessionKeyStore,
     clock: systemClock,
     random: Math.random,
   })

@@ -45,7 +45,7 @@ function setUp(token: string | null, storedKey: string | null) {
     lost: () => events.push('lost'),
     rejected: () => events.push('rejected'),
   })
-  return { transport, sockets, events, delays, next: () => timers.shift()?.(), key: () => key }
+  return { transport, sockets, events, delays, runNextTimer: () => timers.shift()?.(), key: () => key }
 }
 
 describe('createSocketTransport', () => {
@@ -57,7 +57,7 @@ describe('createSocketTransport', () => {
     page.sockets[0]!.onmessage?.({ data: 'x' })
     expect(page.events).toEqual(['ready', 'frame x'])
     page.sockets[0]!.onclose?.({ code: 1006 })
-    page.next()
+    page.runNextTimer()
     page.sockets[1]!.onopen?.()
     expect(page.sockets[1]!.sent).toEqual(['{"session":"key"}'])
   })
@@ -72,7 +72,7 @@ describe('createSocketTransport', () => {
     const page = setUp(null, 'key')
     for (const _ of [1, 2, 3]) {
       page.sockets.at(-1)?.onclose?.({ code: 1006 })
-      page.next()
+      page.runNextTimer()
     }
     expect(page.delays[0]).toBe(250)
     expect(page.delays[2]).toBeGreaterThan(page.delays[1]!)

@@ -2,19 +2,19 @@ import { expect, it } from 'vitest'
 import { jsx, jsxs } from './jsx-runtime.ts'
 import { sanitizeProps } from './sanitizeProps.ts'
 
-const reversed = 'invoice\u202Egnp.exe'
-const marked = 'invoice⟨U+202E⟩gnp.exe'
+const bidiText = 'invoice\u202Egnp.exe'
+const markedText = 'invoice⟨U+202E⟩gnp.exe'
 
 it.each([
-  [{ children: reversed }, { children: marked }],
-  [{ children: ['a', reversed, ['b\u0000', 3]] }, { children: ['a', marked, ['b⟨U+0000⟩', 3]] }],
+  [{ children: bidiText }, { children: markedText }],
+  [{ children: ['a', bidiText, ['b\u0000', 3]] }, { children: ['a', markedText, ['b⟨U+0000⟩', 3]] }],
   [
-    { title: reversed, 'aria-label': reversed },
-    { title: marked, 'aria-label': marked },
+    { title: bidiText, 'aria-label': bidiText },
+    { title: markedText, 'aria-label': markedText },
   ],
   [
-    { placeholder: 'a\u200Bb', textValue: reversed },
-    { placeholder: 'a⟨U+200B⟩b', textValue: marked },
+    { placeholder: 'a\u200Bb', textValue: bidiText },
+    { placeholder: 'a⟨U+200B⟩b', textValue: markedText },
   ],
 ])('marks invisible characters in %j', (props, expected) => {
   expect(sanitizeProps(props)).toEqual(expected)
@@ -22,7 +22,7 @@ it.each([
 
 it('leaves input values, URLs and non-text props unchanged', () => {
   const children = { type: 'span' }
-  const props = { value: reversed, href: reversed, id: reversed, children, key: 1 }
+  const props = { value: bidiText, href: bidiText, id: bidiText, children, key: 1 }
   expect(sanitizeProps(props)).toBe(props)
   expect(sanitizeProps(null)).toBe(null)
 })
@@ -45,6 +45,8 @@ it('truncates long text and reports the omitted length', () => {
 })
 
 it('sanitizes elements and components in the JSX runtime without marking twice', () => {
-  expect(jsx('p', { children: reversed }).props).toEqual({ children: marked })
-  expect(jsxs(Component, { children: [reversed, marked] }).props).toEqual({ children: [marked, marked] })
+  expect(jsx('p', { children: bidiText }).props).toEqual({ children: markedText })
+  expect(jsxs(Component, { children: [bidiText, markedText] }).props).toEqual({
+    children: [markedText, markedText],
+  })
 })

@@ -41,9 +41,11 @@ it('honors the default-container annotation only if it names a regular container
 
 it('reads tty, stdin and workingDir, and tolerates malformed fields', () => {
   expect(getPodContainers(pod).find(({ name }) => name === 'web')).toMatchObject({
-    isTty: true, hasInput: true, folder: '/srv',
+    isTty: true,
+    hasInput: true,
+    workingDir: '/srv',
   })
-  expect(getPodContainers(pod).find(({ name }) => name === 'proxy')?.folder).toBe('/')
+  expect(getPodContainers(pod).find(({ name }) => name === 'proxy')?.workingDir).toBe('/')
   expect(getPodContainers({ ...pod, spec: { containers: 'x' }, status: 4 } as unknown as KubeObject)).toEqual(
     [],
   )

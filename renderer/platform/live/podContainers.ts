@@ -9,7 +9,7 @@ export interface PodContainer {
   readonly isTty: boolean
   readonly hasInput: boolean
   /** The container's `workingDir`, or `/` if it is not set. */
-  readonly folder: string
+  readonly workingDir: string
 }
 
 const defaultAnnotation = 'kubectl.kubernetes.io/default-container'
@@ -32,7 +32,7 @@ export function getPodContainers(pod: KubeObject): readonly PodContainer[] {
         isRunning: running.has(String(name)),
         isTty: tty === true,
         hasInput: stdin === true,
-        folder: typeof workingDir === 'string' && workingDir.startsWith('/') ? workingDir : '/',
+        workingDir: typeof workingDir === 'string' && workingDir.startsWith('/') ? workingDir : '/',
       }),
     )
   const containers = [

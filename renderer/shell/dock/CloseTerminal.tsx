@@ -13,7 +13,7 @@ export interface CloseTerminalProps {
 
 /** Closes a terminal. Asks for confirmation if it is still running or has a debug Pod to clean up. */
 export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
-  const name = useContextEntry(terminal.context)?.label ?? terminal.context
+  const contextName = useContextEntry(terminal.context)?.label ?? terminal.context
   const { id, leftover } = terminal
   const isRunning = terminal.phase === 'open' || terminal.phase === 'connecting'
   const isFinished = !isRunning && leftover === undefined
@@ -57,10 +57,10 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
       )}
       {isRunning && (
         <p>
-          {`${terminal.command[0] ?? 'A process'} is running in ${terminal.pod}/${terminal.container} in ${name}. Closing the terminal disconnects it and may stop the process.`}
+          {`${terminal.command[0] ?? 'A process'} is running in ${terminal.pod}/${terminal.container} in ${contextName}. Closing the terminal disconnects it and may stop the process.`}
         </p>
       )}
-      {leftover !== undefined && <p>{formatDebugPodWarning(leftover, terminal.node, name)}</p>}
+      {leftover !== undefined && <p>{formatDebugPodWarning(leftover, terminal.node, contextName)}</p>}
     </ConfirmDialog>
   )
 }

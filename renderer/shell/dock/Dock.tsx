@@ -87,13 +87,13 @@ function useDockTabs(): readonly DockTab[] {
   const items = useDock(state => state.items)
   const unread = useDock(state => state.unread)
   const terminals = useTerminals()
-  const running = {
+  const activeCounts = {
     forwards: countActiveForwards(useForwards()),
     transfers: countActiveTransfers(useTransfers()),
   }
   return items.map(item => {
     const key = dockKey(item)
-    return { ...getDockTitle(item, terminals, running), key, hasUnread: unread.has(key) }
+    return { ...getDockTitle(item, terminals, activeCounts), key, hasUnread: unread.has(key) }
   })
 }
 

@@ -19,11 +19,11 @@ export interface DockTabsProps {
 /** Follows the ARIA APG tabs pattern: arrow keys switch tabs and Delete closes one. */
 export function DockTabs(props: DockTabsProps) {
   const { tabs, activeKey, onSelect, onClose } = props
-  const list = useRef<HTMLDivElement>(null)
+  const listRef = useRef<HTMLDivElement>(null)
   const titlesKey = tabs.map(({ title, detail }) => `${title} ${detail}`).join()
   // biome-ignore lint/correctness/useExhaustiveDependencies: reveal the active tab when it or any title changes
   useEffect(() => {
-    list.current
+    listRef.current
       ?.querySelector('[aria-selected=true]')
       ?.parentElement?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
   }, [activeKey, titlesKey])
@@ -36,10 +36,10 @@ export function DockTabs(props: DockTabsProps) {
     else return
     event.preventDefault()
     event.stopPropagation()
-    requestAnimationFrame(() => list.current?.querySelector<HTMLElement>('[aria-selected=true]')?.focus())
+    requestAnimationFrame(() => listRef.current?.querySelector<HTMLElement>('[aria-selected=true]')?.focus())
   }
   return (
-    <div className="tab-list" role="tablist" aria-label="Dock" ref={list} onKeyDown={onKeyDown}>
+    <div className="tab-list" role="tablist" aria-label="Dock" ref={listRef} onKeyDown={onKeyDown}>
       {tabs.map(tab => (
         <Tab key={tab.key} {...props} tab={tab} isSelected={tab.key === activeKey} />
       ))}

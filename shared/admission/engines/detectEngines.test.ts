@@ -2,12 +2,12 @@ import { expect, it } from 'vitest'
 import { runSteps } from '#shared/async/index.ts'
 import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
 import { resourceOfKind } from '#shared/kube/index.ts'
-import { denied, known, served, webhooks } from '#test/support/admission/cluster.ts'
+import { deniedList, knownList, servedApis, webhooks } from '#test/support/admission/cluster.ts'
 import { detectEngines } from './detectEngines.ts'
 import { signatures } from './signatures.ts'
 
 function kind(group: string, name: string): ResourceInfo {
-  const [first] = served.resources
+  const [first] = servedApis.resources
   if (first === undefined) throw new Error('The discovery fixture has no resources')
   return { ...first, group, kind: name, resource: resourceOfKind(name), subresources: [] }
 }
@@ -22,7 +22,7 @@ function configuration(name: string, metadata: object = {}, webhook: object = {}
 
 function detect(
   objects: readonly KubeObject[],
-  read: (info: ResourceInfo) => ObjectListState = () => known(),
+  read: (info: ResourceInfo) => ObjectListState = () => knownList(),
 ) {
   return runSteps(
     detectEngines({ objects, served: { resources: [kyverno, constraint], failedGroups: new Set() }, read }),
@@ -79,7 +79,10 @@ it.each([
 
 it('ignores unrecognized configurations', () => {
   expect(
-    detect([configuration('custom-webhook', { labels: { 'gatekeeper.sh/system': 'no' } }), { kind: 'X' } as never]),
+    detect([
+      configuration('custom-webhook', { labels: { 'gatekeeper.sh/system': 'no' } }),
+      { kind: 'X' } as never,
+    ]),
   ).toEqual([])
 })
 
@@ -88,7 +91,7 @@ it('links a configuration to its owner and lists the source kinds', () => {
     ownerReferences: [{ apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', name: 'p' }],
   })
   const policy = { apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', metadata: { name: 'p' } }
-  const [engine] = detect([object], info => (info === kyverno ? known(policy as never) : known()))
+  const [engine] = detect([object], info => (info === kyverno ? knownList(policy as never) : knownList()))
   expect(engine?.objects[0]?.generatedFrom).toMatchObject({
     kind: 'ClusterPolicy',
     ref: { name: 'p', resource: { resource: 'clusterpolicies' } },
@@ -99,15 +102,15 @@ it('links a configuration to its owner and lists the source kinds', () => {
 })
 
 it('reports a null count for an unreadable kind', () => {
-  const [engine] = detect([configuration('gatekeeper-validating-webhook-configuration')], () => denied)
+  const [engine] = detect([configuration('gatekeeper-validating-webhook-configuration')], () => deniedList)
   expect(engine?.sources).toMatchObject([{ kind: 'K8sRequiredLabels', count: null, objects: [] }])
 })
 
 it("does not mention another product in a product's description", () => {
-  const mixedUp = signatures.flatMap(({ name, purpose }) =>
+  const crossMentions = signatures.flatMap(({ name, purpose }) =>
     signatures
       .filter(other => other.name !== name && purpose.includes(other.name))
       .map(other => `${name}: ${other.name}`),
   )
-  expect(mixedUp).toEqual([])
+  expect(crossMentions).toEqual([])
 })

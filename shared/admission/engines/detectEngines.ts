@@ -62,11 +62,13 @@ interface SignatureMatch {
 function matchSignature(object: KubeObject): SignatureMatch | null {
   const { name, labels } = identityOf(object)
   const webhooks = listOf(object.webhooks).map(fieldsOf)
-  const owner = stringOf(fieldsOf(listOf(fieldsOf(object.metadata).ownerReferences)[0]).apiVersion)
-  const tests: readonly ((signature: Signature) => string)[] = [
+  const ownerApiVersion = stringOf(fieldsOf(listOf(fieldsOf(object.metadata).ownerReferences)[0]).apiVersion)
+  const matchers: readonly ((signature: Signature) => string)[] = [
     ({ sources = [] }) => {
-      const { group } = parseApiVersion(owner)
-      return owner !== '' && sources.some(item => item.group === group) ? `owner in API group ${group}` : ''
+      const { group } = parseApiVersion(ownerApiVersion)
+      return ownerApiVersion !== '' && sources.some(item => item.group === group)
+        ? `owner in API group ${group}`
+        : ''
     },
     ({ webhook }) => {
       const hit = webhooks.map(item => stringOf(item.name)).find(item => webhook?.test(item))
@@ -85,9 +87,9 @@ function matchSignature(object: KubeObject): SignatureMatch | null {
     },
     ({ object: namePattern }) => (namePattern?.test(name) ? `name ${name}` : ''),
   ]
-  for (const test of tests) {
+  for (const matcher of matchers) {
     for (const signature of signatures) {
-      const evidence = test(signature)
+      const evidence = matcher(signature)
       if (evidence !== '') return { signature, evidence }
     }
   }
@@ -100,10 +102,10 @@ function toEngineObject(object: KubeObject, served: ServedResources): EngineObje
   const reference = { kind: object.kind, ref: { resource, namespace: '', name: identityOf(object).name } }
   const owner = fieldsOf(listOf(fieldsOf(object.metadata).ownerReferences)[0])
   if (stringOf(owner.kind) === '') return reference
-  return { ...reference, generatedFrom: ownerObject(owner, served) }
+  return { ...reference, generatedFrom: toOwnerObject(owner, served) }
 }
 
-function ownerObject(owner: Readonly<Record<string, unknown>>, served: ServedResources): FindingObject {
+function toOwnerObject(owner: Readonly<Record<string, unknown>>, served: ServedResources): FindingObject {
   const { group, version } = parseApiVersion(stringOf(owner.apiVersion))
   const kind = stringOf(owner.kind)
   const info = served.resources.find(item => item.group === group && item.kind === kind)

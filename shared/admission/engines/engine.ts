@@ -32,8 +32,8 @@ export const policyEngines: Readonly<Record<EngineId, PolicyEngine>> = { kyverno
 /** Returns the served policy, constraint and exception resources, one version each. */
 export function getEngineResources({ resources }: ServedResources): readonly ResourceInfo[] {
   const engines = Object.values(policyEngines)
-  const owned = resources.filter(info => engines.some(engine => engine.owns(info)))
-  return [...Map.groupBy(owned, ({ group, kind }) => `${group}/${kind}`).values()].flatMap(
+  const engineResources = resources.filter(info => engines.some(engine => engine.owns(info)))
+  return [...Map.groupBy(engineResources, ({ group, kind }) => `${group}/${kind}`).values()].flatMap(
     versions => versions.find(({ preferred }) => preferred) ?? versions.slice(0, 1),
   )
 }
@@ -47,21 +47,23 @@ export function readEngines(source: EngineObjects, isOffline = false): EngineSta
   const resources = getEngineResources(source.served)
   const gaps: EngineState['gaps'][number][] = []
   const installations = Object.values(policyEngines).flatMap(engine => {
-    const owned = resources.filter(engine.owns)
+    const engineResources = resources.filter(engine.owns)
     for (const group of source.served.failedGroups)
       if (group.includes(`${engine.id}.`))
         gaps.push({ engine: engine.id, kind: group, reason: `API discovery failed for ${group}.` })
-    const objects = owned.flatMap(({ group, version, resource, kind }): readonly EngineResource[] => {
-      const result = source.objects({ group, version, kind, namespace: '', name: '' })
-      const reason = result.state === 'loading' ? `Loading ${kind} objects.` : getListError(result)?.message
-      if (reason !== undefined) gaps.push({ engine: engine.id, kind, reason })
-      return itemsOf(result).map(object => {
-        const { namespace, name } = identityOf(object)
-        return { kind, object, ref: { resource: { group, version, resource }, namespace, name } }
-      })
-    })
+    const objects = engineResources.flatMap(
+      ({ group, version, resource, kind }): readonly EngineResource[] => {
+        const result = source.objects({ group, version, kind, namespace: '', name: '' })
+        const reason = result.state === 'loading' ? `Loading ${kind} objects.` : getListError(result)?.message
+        if (reason !== undefined) gaps.push({ engine: engine.id, kind, reason })
+        return itemsOf(result).map(object => {
+          const { namespace, name } = identityOf(object)
+          return { kind, object, ref: { resource: { group, version, resource }, namespace, name } }
+        })
+      },
+    )
     objects.sort((a, b) => compareNames(a.kind, b.kind) || compareNames(a.ref.name, b.ref.name))
-    return owned.length === 0 ? [] : [engine.read(objects, source, isOffline)]
+    return engineResources.length === 0 ? [] : [engine.read(objects, source, isOffline)]
   })
   return {
     installations,
@@ -92,15 +94,16 @@ function getDefaultPath({ name, phase }: Webhook): string {
 export function isServedBy(policy: EnginePolicy, check: EngineCheck, webhook: Webhook): boolean {
   if (check.webhook?.phase !== webhook.phase || !policyEngines[policy.engine].ownsWebhook(webhook))
     return false
-  const actual = getWebhookPath(webhook) || getDefaultPath(webhook)
+  const actualPath = getWebhookPath(webhook) || getDefaultPath(webhook)
   const { path } = check.webhook
-  if (actual === path || (/^\/(validate|mutate)$/.test(actual) && path.startsWith(actual))) return true
+  if (actualPath === path || (/^\/(validate|mutate)$/.test(actualPath) && path.startsWith(actualPath)))
+    return true
   // Kyverno's CEL policies share a webhook, whose path lists all their names.
   const [, prefix] = /^(\/n?(?:[vmg]pol|ivpol\/\w+)\/)/.exec(path) ?? []
   return (
     prefix !== undefined &&
-    actual.startsWith(prefix) &&
-    actual.slice(prefix.length).split('/').includes(policy.ref.name)
+    actualPath.startsWith(prefix) &&
+    actualPath.slice(prefix.length).split('/').includes(policy.ref.name)
   )
 }
 
@@ -126,18 +129,18 @@ export interface EvaluateOptions extends EngineOptions {
  */
 export function evaluateEngines(
   state: EngineState,
-  original: TraceRequest,
+  originalRequest: TraceRequest,
   cluster: ClusterState,
   { select = () => true, point = 'admission', ...options }: EvaluateOptions = {},
 ): readonly EngineResult[] {
-  const roles = once(() => options.roles ?? findUserRoles(original.user, cluster))
+  const roles = once(() => options.roles ?? findUserRoles(originalRequest.user, cluster))
   const results: EngineResult[] = []
-  let request = original
+  let request = originalRequest
   let subject = createSubject(request, cluster, roles)
   for (const installation of state.installations)
     for (const policy of [
       ...installation.policies,
-      ...((point === 'admission' && installation.incomplete) || []),
+      ...((point === 'admission' && installation.placeholders) || []),
     ])
       for (const check of policy.checks) {
         if (!select(policy, check)) continue

@@ -44,11 +44,11 @@ export interface Mismatch {
 /** Returns null for a match. */
 export type Matcher = (subject: MatchSubject) => Mismatch | null
 
-export const always: Matcher = () => null
+export const matchAll: Matcher = () => null
 
 export const noMatch = (field: string, reason: string): Mismatch => ({ type: 'no', field, reason })
 
-export const unknown = (field: string, input: string): Mismatch => ({
+export const unknownMatch = (field: string, input: string): Mismatch => ({
   type: 'unknown',
   field,
   reason: `The result of ${field} depends on ${input}.`,
@@ -56,13 +56,13 @@ export const unknown = (field: string, input: string): Mismatch => ({
 
 export function allOf(matchers: readonly Matcher[]): Matcher {
   return subject => {
-    let undecided: Mismatch | null = null
+    let firstUnknown: Mismatch | null = null
     for (const matcher of matchers) {
       const mismatch = matcher(subject)
       if (mismatch?.type === 'no') return mismatch
-      undecided ??= mismatch
+      firstUnknown ??= mismatch
     }
-    return undecided
+    return firstUnknown
   }
 }
 
@@ -87,7 +87,7 @@ export function anyOf(matchers: readonly Matcher[]): Matcher {
   }
 }
 
-export function excluding(field: string, matcher: Matcher): Matcher {
+export function negate(field: string, matcher: Matcher): Matcher {
   return subject => {
     const mismatch = matcher(subject)
     if (mismatch !== null) return mismatch.type === 'no' ? null : mismatch
@@ -98,7 +98,7 @@ export function excluding(field: string, matcher: Matcher): Matcher {
 export const matchObject =
   (field: string, test: (object: JsonObject) => Mismatch | null): Matcher =>
   ({ object }) =>
-    object === null ? unknown(field, 'the object') : test(object)
+    object === null ? unknownMatch(field, 'the object') : test(object)
 
 export const notListed = (field: string, values: readonly string[], value: string): Mismatch =>
   noMatch(field, `${field} (${values.join(', ')}) does not include ${value}.`)
@@ -112,7 +112,7 @@ export function testSelector(
   owner: string,
 ): Mismatch | null {
   if (selector.requirements.length === 0) return null
-  if (labels === null) return unknown(field, `the labels of ${owner}`)
+  if (labels === null) return unknownMatch(field, `the labels of ${owner}`)
   const matches = selectorMatches(selector, labels)
   if (matches === null) return { type: 'unknown', field, reason: `${field} is invalid.` }
   const unmet = matches ? null : findUnmetRequirement(selector, labels)

@@ -139,7 +139,7 @@ export interface Installation {
   readonly policies: readonly EnginePolicy[]
   readonly exceptions: readonly EngineException[]
   /** Placeholder policies for constraints whose template is missing. Matched but never evaluated. */
-  readonly incomplete?: readonly EnginePolicy[]
+  readonly placeholders?: readonly EnginePolicy[]
   /** The engine-wide exclusions: Kyverno's ConfigMap or Gatekeeper's Config. */
   filter(check: EngineCheck, point: EnforcementPoint): Matcher
   /** The namespaces that `filter` excludes entirely from admission. Null if the configuration is unknown. */

@@ -114,7 +114,7 @@ export function evaluateAsNative(
 }
 
 function toOutcome(
-  { conditions, failures, ignored, unknown }: PolicyDecision,
+  { conditions, failures, ignoredErrors, unknownReason }: PolicyDecision,
   context: EngineContext,
 ): Outcome {
   if (conditions.type === 'false' || conditions.type === 'unknown') {
@@ -130,8 +130,8 @@ function toOutcome(
       reason: first.message,
       messages: failures.map(item => item.message),
     }
-  if (unknown !== null) return unknownInput(unknown, 'spec.validations', context)
-  const [error] = ignored
+  if (unknownReason !== null) return unknownInput(unknownReason, 'spec.validations', context)
+  const [error] = ignoredErrors
   if (error !== undefined)
     return {
       outcome: 'error',

@@ -36,11 +36,11 @@ const maxCacheEntries = 12_000
  */
 export class CompiledPolicies {
   readonly #policies = new ObjectCache<CompiledPolicy>()
-  readonly #sorted = new WeakMap<
+  readonly #sortedPolicies = new WeakMap<
     readonly KubeObject[],
     { readonly minor: number; readonly policies: readonly CompiledPolicy[] }
   >()
-  readonly #grouped = new WeakMap<readonly KubeObject[], ReadonlyMap<string, readonly Binding[]>>()
+  readonly #groupedBindings = new WeakMap<readonly KubeObject[], ReadonlyMap<string, readonly Binding[]>>()
   readonly #bindings = new ObjectCache<Binding>()
   readonly #webhooks = new ObjectCache<readonly CompiledWebhook[]>()
   /** Keyed by minor version and source, because many webhooks use identical match conditions. */
@@ -56,24 +56,24 @@ export class CompiledPolicies {
 
   /** Returns policies in evaluation order, which is by name. */
   policies(objects: readonly KubeObject[], minor: number): readonly CompiledPolicy[] {
-    const cached = this.#sorted.get(objects)
+    const cached = this.#sortedPolicies.get(objects)
     if (cached !== undefined && cached.minor === minor) return cached.policies
     const policies = objects
       .map(object => this.policy(object, minor))
       .sort((a, b) => compareUtf8(a.policy.name, b.policy.name))
-    this.#sorted.set(objects, { minor, policies })
+    this.#sortedPolicies.set(objects, { minor, policies })
     return policies
   }
 
   /** Groups bindings by policy name. Each group is sorted by binding name. */
   bindings(objects: readonly KubeObject[]): ReadonlyMap<string, readonly Binding[]> {
-    const cached = this.#grouped.get(objects)
+    const cached = this.#groupedBindings.get(objects)
     if (cached !== undefined) return cached
     const bindings = objects
       .map(object => this.#bindings.get(object, 0, () => readBinding(object)))
       .sort((a, b) => compareUtf8(a.name, b.name))
     const grouped = Map.groupBy(bindings, ({ policyName }) => policyName)
-    this.#grouped.set(objects, grouped)
+    this.#groupedBindings.set(objects, grouped)
     return grouped
   }
 
@@ -104,8 +104,8 @@ class ObjectCache<Value extends object> {
   readonly #byObject = new WeakMap<KubeObject, { readonly minor: number; readonly value: Value }>()
 
   get(object: KubeObject, minor: number, create: () => Value): Value {
-    const last = this.#byObject.get(object)
-    if (last !== undefined && last.minor === minor) return last.value
+    const cached = this.#byObject.get(object)
+    if (cached !== undefined && cached.minor === minor) return cached.value
     const key = versionKey(object)
     const value = key === null ? create() : getOrCreate(this.#byVersion, `${minor} ${key}`, create)
     this.#byObject.set(object, { minor, value })

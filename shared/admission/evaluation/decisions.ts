@@ -33,10 +33,10 @@ export interface PolicyDecision {
   readonly conditions: ConditionsOutcome
   readonly failures: readonly ValidationFailure[]
   /** Errors suppressed by `failurePolicy: Ignore`. */
-  readonly ignored: readonly ValidationFailure[]
+  readonly ignoredErrors: readonly ValidationFailure[]
   readonly annotations: readonly AnnotationOutcome[]
   /** Why a validation's result is unknown, or null if all results are known. */
-  readonly unknown: string | null
+  readonly unknownReason: string | null
   readonly expressions: readonly ExpressionTrace[]
   readonly evidence?: readonly Evidence[]
 }
@@ -65,12 +65,12 @@ export function evaluateValidatingPolicy(
     policy.matchConditions.length === 0 ? context : toConditionContext(context),
     'spec.matchConditions',
   )
-  const base = { conditions, annotations: [], unknown: null, expressions: conditions.expressions }
+  const base = { conditions, annotations: [], unknownReason: null, expressions: conditions.expressions }
   if (conditions.type === 'error') {
     const field = `spec.matchConditions[${conditions.index}].expression`
     return { ...base, ...applyFailurePolicy(policy, [evaluationError(0, conditions.message, field)]) }
   }
-  if (conditions.type !== 'true') return { ...base, failures: [], ignored: [] }
+  if (conditions.type !== 'true') return { ...base, failures: [], ignoredErrors: [] }
   const validationResult = validate(policy, expressions, context)
   const annotationResult = annotate(policy, expressions, context)
   if (annotationResult.failure !== null) {
@@ -86,7 +86,7 @@ export function evaluateValidatingPolicy(
     ...applyFailurePolicy(policy, validationResult.failures),
     annotations: annotationResult.annotations,
     evidence: validationResult.evidence ?? [],
-    unknown: validationResult.unknown ?? annotationResult.unknown,
+    unknownReason: validationResult.unknownReason ?? annotationResult.unknownReason,
     expressions: [...conditions.expressions, ...validationResult.traces, ...annotationResult.traces],
   }
 }
@@ -103,18 +103,18 @@ const evaluationError = (index: number, message: string, field: string): Validat
 function applyFailurePolicy(
   policy: Policy,
   failures: readonly ValidationFailure[],
-): Pick<PolicyDecision, 'failures' | 'ignored'> {
-  if (policy.failurePolicy.value !== 'Ignore') return { failures, ignored: [] }
+): Pick<PolicyDecision, 'failures' | 'ignoredErrors'> {
+  if (policy.failurePolicy.value !== 'Ignore') return { failures, ignoredErrors: [] }
   return {
     failures: failures.filter(failure => !failure.isError),
-    ignored: failures.filter(failure => failure.isError),
+    ignoredErrors: failures.filter(failure => failure.isError),
   }
 }
 
 interface ValidationResults {
   readonly evidence?: readonly Evidence[]
   readonly failures: readonly ValidationFailure[]
-  readonly unknown: string | null
+  readonly unknownReason: string | null
   readonly traces: readonly ExpressionTrace[]
 }
 
@@ -131,17 +131,22 @@ function validate(
     const result = group.evaluate(compiled, field)
     traces.push(result.trace)
     if (result.type === 'outOfBudget')
-      return { failures: [evaluationError(0, result.message, field)], unknown: null, traces }
+      return { failures: [evaluationError(0, result.message, field)], unknownReason: null, traces }
     results.push(result)
   }
-  const messages = evaluateMessages(expressions, context, group.remaining)
+  const messages = evaluateMessages(expressions, context, group.remainingBudget)
   traces.push(...messages.traces)
   const failures = results
     .map((result, index) => toFailure(policy, { result, index, messages }))
     .filter(failure => failure !== null)
-  const unknown = results.find(result => result.type === 'unknown')
+  const firstUnknown = results.find(result => result.type === 'unknown')
   const evidence = results.flatMap(result => result.evidence ?? [])
-  return { failures, unknown: unknown?.type === 'unknown' ? unknown.reason : null, traces, evidence }
+  return {
+    failures,
+    unknownReason: firstUnknown?.type === 'unknown' ? firstUnknown.reason : null,
+    traces,
+    evidence,
+  }
 }
 
 interface Messages {
@@ -205,7 +210,7 @@ interface AnnotationResults {
   readonly annotations: readonly AnnotationOutcome[]
   /** Set if the cost budget ran out, which fails the whole policy. */
   readonly failure: string | null
-  readonly unknown: string | null
+  readonly unknownReason: string | null
   readonly traces: readonly ExpressionTrace[]
 }
 
@@ -215,18 +220,19 @@ function annotate(
   context: EvaluationContext,
 ): AnnotationResults {
   if (expressions.auditAnnotations.length === 0)
-    return { annotations: [], failure: null, unknown: null, traces: [] }
+    return { annotations: [], failure: null, unknownReason: null, traces: [] }
   const input = { ...context.input, authorize: null }
   const group = new TracedGroup({ ...context, input }, budgets.auditAnnotations)
   const annotations: AnnotationOutcome[] = []
   const traces: ExpressionTrace[] = []
-  let unknown: string | null = null
+  let unknownReason: string | null = null
   for (const [index, compiled] of expressions.auditAnnotations.entries()) {
     const field = `spec.auditAnnotations[${index}].valueExpression`
     const result = group.evaluate(compiled, field)
     traces.push(result.trace)
-    if (result.type === 'outOfBudget') return { annotations: [], failure: result.message, unknown, traces }
-    if (result.type === 'unknown') unknown ??= result.reason
+    if (result.type === 'outOfBudget')
+      return { annotations: [], failure: result.message, unknownReason, traces }
+    if (result.type === 'unknown') unknownReason ??= result.reason
     else if (result.type === 'error') annotations.push({ type: 'failed', message: result.message, field })
     else if (typeof result.value === 'string' && result.value.trim() !== '') {
       const key = policy.auditAnnotations[index]?.key ?? ''
@@ -234,7 +240,7 @@ function annotate(
       annotations.push({ type: 'published', key, value })
     }
   }
-  return { annotations, failure: null, unknown, traces }
+  return { annotations, failure: null, unknownReason, traces }
 }
 
 function truncateAnnotation(value: string): string {

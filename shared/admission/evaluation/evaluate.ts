@@ -6,7 +6,7 @@ import {
   childrenOf,
   type Expr,
   explain,
-  type Observed,
+  type NodeObservation,
   type Value,
 } from '#shared/cel/index.ts'
 import {
@@ -49,27 +49,27 @@ export class TracedGroup {
   readonly #context: EvaluationContext
   readonly #budget: number
   /** Created lazily, because many policies have no conditions or annotations. */
-  #group: EvaluationGroup | null = null
+  #cachedGroup: EvaluationGroup | null = null
 
   constructor(context: EvaluationContext, budget: number) {
     this.#context = context
     this.#budget = budget
   }
 
-  get remaining(): number {
-    return this.#group?.remaining ?? this.#budget
+  get remainingBudget(): number {
+    return this.#cachedGroup?.remaining ?? this.#budget
   }
 
-  get #evaluations(): EvaluationGroup {
+  get #evaluationGroup(): EvaluationGroup {
     const { input, variables, isCancelled, omitValues = false } = this.#context
-    this.#group ??= new EvaluationGroup({
+    this.#cachedGroup ??= new EvaluationGroup({
       input,
       variables,
       budget: this.#budget,
       trace: !omitValues,
       ...(isCancelled === undefined ? {} : { isCancelled }),
     })
-    return this.#group
+    return this.#cachedGroup
   }
 
   /** @param field The expression's path, such as `spec.validations[0].expression`. */
@@ -77,7 +77,7 @@ export class TracedGroup {
     const { source } = compiled
     const reason = findUnknownReason(compiled, this.#context)
     if (reason !== null) return unknownResult(reason, field, source)
-    const outcome = this.#evaluations.evaluate(compiled)
+    const outcome = this.#evaluationGroup.evaluate(compiled)
     const formatter = createValueFormatter(this.#context.input, compiled)
     if (this.#context.omitValues === true && outcome.kind === 'value') {
       const result = { type: 'value', text: '' } as const
@@ -150,7 +150,7 @@ function toExpressionResult(
 
 function buildExplanation(
   compiled: Compiled,
-  trace: ReadonlyMap<number, Observed>,
+  trace: ReadonlyMap<number, NodeObservation>,
   formatter: ValueFormatter,
 ): Pick<ExpressionTrace, 'explanation' | 'comparison'> {
   if (compiled.expr === undefined || trace.size === 0) return {}
@@ -235,18 +235,18 @@ export function evaluateConditions(
   const expressions: ExpressionTrace[] = []
   const errors: { readonly message: string; readonly index: number }[] = []
   let falseIndex: number | null = null
-  let unknown: { readonly reason: string; readonly index: number } | null = null
+  let firstUnknown: { readonly reason: string; readonly index: number } | null = null
   for (const [index, item] of compiled.entries()) {
     const outcome = group.evaluate(item, `${field}[${index}].expression`)
     expressions.push(outcome.trace)
     if (outcome.type === 'outOfBudget') return { type: 'error', message: outcome.message, index, expressions }
     if (outcome.type === 'error') errors.push({ message: outcome.message, index })
-    else if (outcome.type === 'unknown') unknown ??= { reason: outcome.reason, index }
+    else if (outcome.type === 'unknown') firstUnknown ??= { reason: outcome.reason, index }
     else if (outcome.value === false) falseIndex ??= index
   }
   if (falseIndex !== null)
     return { type: 'false', name: conditions[falseIndex]?.name ?? '', index: falseIndex, expressions }
-  if (unknown !== null) return { type: 'unknown', ...unknown, expressions }
+  if (firstUnknown !== null) return { type: 'unknown', ...firstUnknown, expressions }
   const [first] = errors
   if (first === undefined) return { type: 'true', expressions }
   return {

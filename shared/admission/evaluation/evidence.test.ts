@@ -31,19 +31,19 @@ function traceEvidence(expression: string, object: { readonly kind: string } = p
   const { kind } = object
   const resource = `${kind.toLowerCase()}s`
   const matchConstraints = { resourceRules: [rule({ resources: [resource] })] }
-  const account = {
+  const serviceAccount = {
     apiVersion: 'v1',
     kind: 'ServiceAccount',
     metadata: { name: 'default', namespace: 'shop' },
   }
-  const rules = policy('p', { matchConstraints, variables, validations: [{ expression }] })
+  const testPolicy = policy('p', { matchConstraints, variables, validations: [{ expression }] })
   const { steps } = traceRequest(
     createRequest({
       resource: { group: '', version: 'v1', resource },
       kind: { group: '', version: 'v1', kind },
       object: json(object),
     }),
-    createClusterState({ objects: [namespaceNamed('shop'), account, rules, binding('p')] }),
+    createClusterState({ objects: [namespaceNamed('shop'), serviceAccount, testPolicy, binding('p')] }),
   )
   return steps.find(step => step.phase === 'validatingPolicy')?.evidence?.[0]
 }

@@ -1,5 +1,5 @@
 import type { ObjectPath } from '#shared/apiserver/request/types.ts'
-import { childrenOf, type Expr, MapValue, type Observed } from '#shared/cel/index.ts'
+import { childrenOf, type Expr, MapValue, type NodeObservation } from '#shared/cel/index.ts'
 import type { DeclaredVariables } from '#shared/cel/kubernetes/index.ts'
 import { at, textAt } from '#shared/kube/index.ts'
 
@@ -16,7 +16,7 @@ const topScope: Scope = new Map([['object', [[]]]])
 interface Evaluation {
   readonly object: unknown
   readonly variables: DeclaredVariables
-  readonly trace: ReadonlyMap<number, Observed>
+  readonly trace: ReadonlyMap<number, NodeObservation>
 }
 
 /** The fields of `object` that the given operands of an evaluated expression read. A field may not exist. */

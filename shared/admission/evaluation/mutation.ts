@@ -52,13 +52,13 @@ export function mutate(input: MutationInput, context: EvaluationContext): Mutati
     const message = compiled.message === '' ? result.message : compiled.message
     return { type: 'failed', message, expression }
   }
-  const applied =
+  const applyResult =
     patchType === 'JSONPatch'
       ? applyPatch(result.value, input, context.input.request)
       : applyConfiguration(result.value, input, context.input.request)
-  if (applied.type === 'failed' && result.isHidden)
+  if (applyResult.type === 'failed' && result.isHidden)
     return { type: 'failed', message: `the patch cannot be applied ${hiddenText}`, expression }
-  return { ...applied, expression }
+  return { ...applyResult, expression }
 }
 
 const failed = (message: string): ApplyResult => ({ type: 'failed', message })
@@ -81,8 +81,9 @@ function applyPatch(
     return { type: 'ended', status: internalError('the patched document is not an object') }
   // Custom resources are unstructured, so strict decoding does not apply.
   const isTyped = schema.state === 'known' && !isCustomGroup(kind.group)
-  const unknown = isTyped ? findNewUnknownField(schema, object, result.document) : null
-  if (unknown !== null) return { type: 'ended', status: internalError(`strict decoding error: ${unknown}`) }
+  const unknownFieldError = isTyped ? findNewUnknownField(schema, object, result.document) : null
+  if (unknownFieldError !== null)
+    return { type: 'ended', status: internalError(`strict decoding error: ${unknownFieldError}`) }
   return { type: 'mutated', object: result.document }
 }
 
@@ -94,12 +95,12 @@ function findNewUnknownField(
   before: JsonObject,
   after: JsonObject,
 ): string | null {
-  const strictErrors = (object: JsonObject): readonly string[] =>
+  const getStrictErrors = (object: JsonObject): readonly string[] =>
     validateBuiltInSchema(schema, object, { isUpdate: false })
       .filter(problem => problem.stage === 'strict')
       .map(problem => problem.message)
-  const existingErrors = new Set(strictErrors(before))
-  return strictErrors(after).find(message => !existingErrors.has(message)) ?? null
+  const existingErrors = new Set(getStrictErrors(before))
+  return getStrictErrors(after).find(message => !existingErrors.has(message)) ?? null
 }
 
 /** Converts a CEL JSONPatch value to JSON, or returns an error message. */

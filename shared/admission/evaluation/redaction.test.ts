@@ -23,7 +23,7 @@ const secret = {
   type: 'Opaque',
   data: encoded,
 } as unknown as KubeObject
-const request: TraceRequest = {
+const secretRequest: TraceRequest = {
   operation: 'UPDATE',
   verb: 'update',
   resource: { group: '', version: 'v1', resource: 'secrets' },
@@ -38,8 +38,8 @@ const request: TraceRequest = {
   dryRun: false,
   isObjectKnown: true,
 }
-const configMap: TraceRequest = {
-  ...request,
+const configMapRequest: TraceRequest = {
+  ...secretRequest,
   resource: { group: '', version: 'v1', resource: 'configmaps' },
   kind: { group: '', version: 'v1', kind: 'ConfigMap' },
   object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 's', namespace: 'shop' } },
@@ -86,22 +86,23 @@ const sources = [
 ]
 
 it.each(sources)('does not leak Secret data through %s', source => {
-  const { expressions } = evaluateExpression(source, request, createClusterState())
+  const { expressions } = evaluateExpression(source, secretRequest, createClusterState())
   expect(expressions[0]?.issues).toEqual([])
   expect(findLeaks(expressions, source)).toEqual([])
 })
 
 it('shows Secret metadata, booleans, sizes and safe errors', () => {
-  const traced = (source: string) => evaluateExpression(source, request, createClusterState()).expressions[0]
-  expect(traced('object.metadata.name')?.result).toEqual({ type: 'value', text: '"s"' })
-  expect(traced("object.metadata.labels['app'] + request.namespace")?.result).toEqual({
+  const traceExpression = (source: string) =>
+    evaluateExpression(source, secretRequest, createClusterState()).expressions[0]
+  expect(traceExpression('object.metadata.name')?.result).toEqual({ type: 'value', text: '"s"' })
+  expect(traceExpression("object.metadata.labels['app'] + request.namespace")?.result).toEqual({
     type: 'value',
     text: '"webshop"',
   })
-  expect(traced('size(object.data.short) > 3')?.result).toEqual({ type: 'value', text: 'true' })
-  expect(traced('size(object.data.short)')?.result).toEqual({ type: 'value', text: '20' })
-  expect(traced("object.data.long == 'x'")?.explanation).toBe("object.data.long (hidden) == 'x'")
-  expect(traced('object.data.missing')?.result).toMatchObject({
+  expect(traceExpression('size(object.data.short) > 3')?.result).toEqual({ type: 'value', text: 'true' })
+  expect(traceExpression('size(object.data.short)')?.result).toEqual({ type: 'value', text: '20' })
+  expect(traceExpression("object.data.long == 'x'")?.explanation).toBe("object.data.long (hidden) == 'x'")
+  expect(traceExpression('object.data.missing')?.result).toMatchObject({
     message: expect.stringContaining('no such key: missing'),
   })
 })
@@ -138,8 +139,8 @@ const policies = (root: string): readonly KubeObject[] => [
 ]
 
 it.each([
-  ['the object', 'object', request],
-  ['the parameter', 'params', configMap],
+  ['the object', 'object', secretRequest],
+  ['the parameter', 'params', configMapRequest],
 ] as const)(
   'redacts policy messages, annotations and errors if the Secret is %s',
   (_name, root, traceInput) => {

@@ -24,7 +24,7 @@ export interface ValueFormatter {
 }
 
 /** Shown in parentheses after a subexpression. */
-const hidden = 'hidden'
+const hiddenLabel = 'hidden'
 /** Replaces text derived from a Secret. */
 export const hiddenText = '(hidden: may contain a Secret value)'
 /** Numbers this short are shown, which covers every possible Secret size. */
@@ -55,18 +55,19 @@ const publicMetadata = new Set([
  */
 export function createValueFormatter(input: AdmissionInput, compiled: Compiled): ValueFormatter {
   const { expr, source } = compiled
-  const secrets = contentRoots.filter(root => isSecretRoot(root, input))
-  if (secrets.length === 0 || expr === undefined) return plainFormatter
-  const publicNames = new Set([...publicRoots, ...contentRoots.filter(root => !secrets.includes(root))])
+  const secretRoots = contentRoots.filter(root => isSecretRoot(root, input))
+  if (secretRoots.length === 0 || expr === undefined) return plainFormatter
+  const publicNames = new Set([...publicRoots, ...contentRoots.filter(root => !secretRoots.includes(root))])
   for (const name of findBoundNames(expr)) publicNames.delete(name)
-  const isHidden = readsSensitiveData(expr, publicNames, new Set(secrets))
+  const isHidden = readsSensitiveData(expr, publicNames, new Set(secretRoots))
   return {
     isHidden,
     value: (value, part) => {
-      if (!readsSensitiveData(part, publicNames, new Set(secrets))) return plainFormatter.value(value, part)
-      return isError(value) ? redactMessage(value.message, source) : (formatSafeValue(value) ?? hidden)
+      if (!readsSensitiveData(part, publicNames, new Set(secretRoots)))
+        return plainFormatter.value(value, part)
+      return isError(value) ? redactMessage(value.message, source) : (formatSafeValue(value) ?? hiddenLabel)
     },
-    result: value => (isHidden ? (formatSafeValue(value) ?? `(${hidden})`) : describeValue(value)),
+    result: value => (isHidden ? (formatSafeValue(value) ?? `(${hiddenLabel})`) : describeValue(value)),
     message: message => (isHidden ? redactMessage(message, source) : message),
   }
 }
@@ -101,23 +102,23 @@ function findBoundNames(expr: Expr): readonly string[] {
 function readsSensitiveData(
   root: Expr,
   publicNames: ReadonlySet<string>,
-  secrets: ReadonlySet<string>,
+  secretRoots: ReadonlySet<string>,
 ): boolean {
   const stack = [root]
   for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     if (next.kind === 'ident') {
       if (!publicNames.has(next.name)) return true
-    } else if (!isPublicPath(next, secrets)) stack.push(...childrenOf(next))
+    } else if (!isPublicPath(next, secretRoots)) stack.push(...childrenOf(next))
   }
   return false
 }
 
 /** Whether the expression selects a safe Secret field, such as `object.metadata.name`. */
-function isPublicPath(expr: Expr, secrets: ReadonlySet<string>): boolean {
+function isPublicPath(expr: Expr, secretRoots: ReadonlySet<string>): boolean {
   const fields: string[] = []
   let node = expr
   for (; node.kind === 'select'; node = node.operand) fields.unshift(node.field)
-  if (node.kind !== 'ident' || !secrets.has(node.name)) return false
+  if (node.kind !== 'ident' || !secretRoots.has(node.name)) return false
   const [first = '', second = ''] = fields
   return first === 'metadata' ? publicMetadata.has(second) : fields.length === 1 && publicFields.has(first)
 }

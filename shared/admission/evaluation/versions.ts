@@ -72,8 +72,8 @@ export function decodeMutated(
   const typeError = checkTypeMeta(object, request.kind, kindInfo.type === 'custom')
   if (typeError !== null) return { type: 'failed', message: typeError }
   if (kindInfo.type === 'custom') {
-    const hasMetadata = object.metadata === undefined || isMapping(object.metadata)
-    return hasMetadata
+    const isMetadataValid = object.metadata === undefined || isMapping(object.metadata)
+    return isMetadataValid
       ? { type: 'decoded', object: kindInfo.custom.withDefaults(object) }
       : { type: 'failed', message: 'system metadata was not initialized' }
   }

@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
-import { known, namespace, served, service, slice, webhooks } from '#test/support/admission/cluster.ts'
+import {
+  endpointSlice,
+  knownList,
+  namespace,
+  servedApis,
+  service,
+  webhooks,
+} from '#test/support/admission/cluster.ts'
 import { findWebhookEvents, indexEvents } from './events.ts'
 import { getWebhookHealth } from './health.ts'
 import { AdmissionMetrics, formatLatency, quantile } from './metrics.ts'
@@ -32,14 +39,14 @@ apiserver_crd_conversion_webhook_duration_seconds_count{crd_name="a.b.c",from_ve
 apiserver_request_total{code="200"} 99
 `
 
-function read(lines: string): AdmissionMetrics {
+function parseMetrics(lines: string): AdmissionMetrics {
   const metrics = new AdmissionMetrics()
   for (const line of lines.split('\n')) metrics.addLine(line)
   return metrics
 }
 
 describe('AdmissionMetrics', () => {
-  const { series } = read(metricsText)
+  const { series } = parseMetrics(metricsText)
 
   it('separates failed calls from denials', () => {
     expect(series.get('mutating/a.acme.io')).toMatchObject({ calls: 100, failed: 10, denied: 2 })
@@ -70,14 +77,14 @@ describe('AdmissionMetrics', () => {
     'apiserver_admission_webhook_admission_duration_seconds_bucket{name="x\\"y",type="admit",le="invalid"} 1',
     '}{',
   ])('skips the malformed line %s', line => {
-    expect(() => read(line)).not.toThrow()
-    expect(read(line).series.get('mutating/x')).toBeUndefined()
+    expect(() => parseMetrics(line)).not.toThrow()
+    expect(parseMetrics(line).series.get('mutating/x')).toBeUndefined()
   })
 
   it('handles label values such as constructor and __proto__', () => {
     const line =
       'apiserver_admission_webhook_rejection_count{error_type="constructor",name="__proto__",type="admit"} 1'
-    expect(read(line).series.get('mutating/__proto__')).toEqual({ failed: 1 })
+    expect(parseMetrics(line).series.get('mutating/__proto__')).toEqual({ failed: 1 })
   })
 })
 
@@ -112,19 +119,19 @@ describe('serving certificates', () => {
   })
 })
 
-function entryWith(ready: readonly boolean[]) {
+function entryWithEndpoints(ready: readonly boolean[]) {
   const inventory = buildWebhookInventory({
     configurations: {
-      mutating: known(),
-      validating: known(webhooks('Validating', 'c', { name: 'a.acme.io' })),
+      mutating: knownList(),
+      validating: knownList(webhooks('Validating', 'c', { name: 'a.acme.io' })),
     },
-    namespaces: known(namespace('acme')),
-    served,
-    services: () => known(service('acme', 'hook')),
-    slices: () => known(slice('acme', 'hook', ready)),
+    namespaces: knownList(namespace('acme')),
+    served: servedApis,
+    services: () => knownList(service('acme', 'hook')),
+    slices: () => knownList(endpointSlice('acme', 'hook', ready)),
     decode: () => ({
       certificates: [{ ...certificate, isCertificateAuthority: true }],
-      rejected: 0,
+      invalidCount: 0,
       failure: '',
     }),
     now: 1e12,
@@ -136,37 +143,37 @@ function entryWith(ready: readonly boolean[]) {
 
 describe('webhook status', () => {
   const now = 1e12
-  const ago = (seconds: number): number => now - seconds * 1000
-  const entry = entryWith([true])
+  const secondsAgo = (seconds: number): number => now - seconds * 1000
+  const entry = entryWithEndpoints([true])
   const interval = (start: number, calls: number, failed: number, buckets = {}): Observation => ({
     source: 'metrics',
-    from: ago(start),
-    at: ago(start - 45),
+    from: secondsAgo(start),
+    at: secondsAgo(start - 45),
     counts: { calls, failed, ...buckets },
   })
   const totals = (calls: number, failed: number): Observation => ({
     source: 'totals',
     from: 0,
-    at: ago(100),
+    at: secondsAgo(100),
     counts: { calls, failed },
   })
-  const error = (seconds: number): Observation => ({
+  const failedCall = (seconds: number): Observation => ({
     source: 'error',
-    from: ago(seconds),
-    at: ago(seconds),
+    from: secondsAgo(seconds),
+    at: secondsAgo(seconds),
     counts: { calls: 1, failed: 1 },
     error: `Internal error occurred: failed calling webhook "a.acme.io": failed to call webhook: Post "${entry.path.address}?timeout=10s": tls: failed to verify certificate: x509: certificate signed by unknown authority`,
   })
-  const status = (
+  const getStatusText = (
     evidence: Partial<CallEvidence>,
     subject = entry,
-    all = [subject],
+    allEntries = [subject],
     serving: object = { state: 'notChecked' },
   ): string => {
-    const health = getWebhookHealth(subject, all, {
+    const health = getWebhookHealth(subject, allEntries, {
       now,
-      services: () => known(),
-      slices: () => known(),
+      services: () => knownList(),
+      slices: () => knownList(),
       serving: () => serving as ServingCertificate,
       calls: {
         events: new Map(),
@@ -181,44 +188,50 @@ describe('webhook status', () => {
     ['failing: 6 of 7 calls failed since the API server started', [totals(7, 6)]],
     ['notVerified: 6 of 70 calls failed since the API server started', [totals(70, 6)]],
     ['working: 7 calls succeeded since the API server started', [totals(7, 0)]],
-    ['working: 1 latest call succeeded', [totals(7, 6), error(200), interval(90, 1, 0)]],
+    ['working: 1 latest call succeeded', [totals(7, 6), failedCall(200), interval(90, 1, 0)]],
     ['failing: 6 of 7 recent calls failed', [interval(9000, 7, 6)]],
     ['notVerified: no calls observed in the last hour', [interval(9000, 7, 0)]],
-    ['failing: certificate signed by unknown authority', [totals(70, 1), error(200)]],
-    ['failing: certificate signed by unknown authority', [error(200), interval(90, 2, 2)]],
+    ['failing: certificate signed by unknown authority', [totals(70, 1), failedCall(200)]],
+    ['failing: certificate signed by unknown authority', [failedCall(200), interval(90, 2, 2)]],
     [
       'slow: median latency is 2.5–10 s, and the timeout is 10 s',
       [interval(90, 2, 0, { 'le2.5': 0, le10: 2, 'le+Inf': 2 })],
     ],
   ])('reports "%s"', (expected, observations) => {
-    expect(status({ observations })).toBe(expected)
+    expect(getStatusText({ observations })).toBe(expected)
   })
 
   it('ignores calls that may precede a change', () => {
-    const change = { changedAt: ago(70), isChangeObserved: true }
-    const observations = [totals(7, 6), error(80), interval(90, 3, 3)]
-    expect(status({ ...change, observations })).toMatch(/^notVerified/)
-    expect(status({ ...change, observations: [...observations, interval(45, 1, 1)] })).toMatch(/^failing/)
+    const change = { changedAt: secondsAgo(70), isChangeObserved: true }
+    const observations = [totals(7, 6), failedCall(80), interval(90, 3, 3)]
+    expect(getStatusText({ ...change, observations })).toMatch(/^notVerified/)
+    expect(getStatusText({ ...change, observations: [...observations, interval(45, 1, 1)] })).toMatch(
+      /^failing/,
+    )
   })
 
   it('uses events and managedFields to decide whether totals predate a change', () => {
-    expect(status({ changedAt: ago(200), observations: [totals(7, 6), error(300)] })).toMatch(/^notVerified/)
-    expect(status({ changedAt: ago(200), observations: [totals(7, 6)] })).toMatch(/^failing/)
-    expect(status({ changedAt: ago(200), observations: [totals(7, 0)] })).toMatch(/^notVerified/)
+    expect(
+      getStatusText({ changedAt: secondsAgo(200), observations: [totals(7, 6), failedCall(300)] }),
+    ).toMatch(/^notVerified/)
+    expect(getStatusText({ changedAt: secondsAgo(200), observations: [totals(7, 6)] })).toMatch(/^failing/)
+    expect(getStatusText({ changedAt: secondsAgo(200), observations: [totals(7, 0)] })).toMatch(
+      /^notVerified/,
+    )
   })
 
   it('attributes errors by address and ignores metrics if webhooks share a name', () => {
     const duplicate = { ...entry, path: { ...entry.path, address: 'https://other.acme.svc:443' } }
-    const observations = [interval(90, 3, 3), error(80)]
-    expect(status({ observations }, entry, [entry, duplicate])).toMatch(/^failing/)
-    expect(status({ observations }, duplicate, [entry, duplicate])).toMatch(/^notVerified.*same name/)
+    const observations = [interval(90, 3, 3), failedCall(80)]
+    expect(getStatusText({ observations }, entry, [entry, duplicate])).toMatch(/^failing/)
+    expect(getStatusText({ observations }, duplicate, [entry, duplicate])).toMatch(/^notVerified.*same name/)
   })
 
   it('is failing if the configuration cannot work', () => {
-    expect(status({ observations: [interval(90, 3, 0)] }, entryWith([false]))).toBe(
+    expect(getStatusText({ observations: [interval(90, 3, 0)] }, entryWithEndpoints([false]))).toBe(
       'failing: Service has no ready endpoints',
     )
-    expect(status({}, entry, [], { state: 'known', certificate, errors: [{ type: 'name' }] })).toMatch(
+    expect(getStatusText({}, entry, [], { state: 'known', certificate, errors: [{ type: 'name' }] })).toMatch(
       /^failing.*wrong DNS name/,
     )
   })
@@ -254,7 +267,7 @@ describe('findWebhookEvents', () => {
       event({}),
     ]
     expect(
-      findWebhookEvents(entryWith([true]), indexEvents(events)).map(item => [
+      findWebhookEvents(entryWithEndpoints([true]), indexEvents(events)).map(item => [
         item.involvedObject.kind,
         item.reason,
         item.count,

@@ -6,7 +6,7 @@ import { getWriters, itemsOf, type Writer } from '#shared/kube/index.ts'
 import { type EventIndex, findWebhookEvents } from './events.ts'
 import { addCounts } from './metrics.ts'
 import type { CallEvidence, CallTarget, CallVerdict, ServingCertificate, WebhookHealth } from './types.ts'
-import { describeCalls, getCallVerdict, notVerified, recentMs } from './verdict.ts'
+import { describeCalls, getCallVerdict, notVerified, recentWindowMs } from './verdict.ts'
 
 export interface HealthSources extends ServiceSources {
   readonly now: number
@@ -34,14 +34,16 @@ export function getWebhookHealth(
     intervals.length > 0
       ? undefined
       : evidence.observations.find(observation => observation.source === 'totals')
-  const recent = intervals.filter(({ at }) => at > Math.max(now - recentMs, evidence.changedAt))
+  const recentIntervals = intervals.filter(
+    ({ at }) => at > Math.max(now - recentWindowMs, evidence.changedAt),
+  )
   return {
     id: entry.id,
     ...(failure === undefined
       ? getAttributedVerdict(entry, findSameNamedWebhooks(entry, allEntries), evidence, now)
       : { status: 'failing', reason: failure, observedAt: 0 }),
     serving,
-    counts: totals?.counts ?? recent.reduce((sum, { counts }) => addCounts(sum, counts), {}),
+    counts: totals?.counts ?? recentIntervals.reduce((sum, { counts }) => addCounts(sum, counts), {}),
     isTotal: totals !== undefined,
     events: calls === undefined ? [] : findWebhookEvents(entry, calls.events),
   }

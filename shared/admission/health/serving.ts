@@ -23,7 +23,7 @@ export function checkServingCertificate(
 
 /** TLS hostname matching: case-insensitive, and a leading `*` matches exactly one label. */
 export function matchesHostname(pattern: string, name: string): boolean {
-  const [left, right] = [pattern.toLowerCase(), name.toLowerCase()]
-  if (left === right) return true
-  return left.startsWith('*.') && right.includes('.') && left.slice(1) === right.slice(right.indexOf('.'))
+  const [glob, host] = [pattern.toLowerCase(), name.toLowerCase()]
+  if (glob === host) return true
+  return glob.startsWith('*.') && host.includes('.') && glob.slice(1) === host.slice(host.indexOf('.'))
 }

@@ -2,7 +2,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { formatLatency, quantile } from './metrics.ts'
 import type { CallEvidence, CallVerdict, Observation } from './types.ts'
 
-export const recentMs = 600_000
+export const recentWindowMs = 600_000
 /** Successes expire after this long. Failures persist until the webhook is fixed. */
 const successExpiryMs = 3_600_000
 /** With fewer calls, p99 reflects a single outlier, so the median is used instead. */
@@ -14,8 +14,8 @@ export function notVerified(reason: string): CallVerdict {
 
 /** Derives a status from the most recent calls since the webhook last changed. */
 export function getCallVerdict(evidence: CallEvidence, timeoutSeconds: number, now: number): CallVerdict {
-  const current = getObservationsSinceChange(evidence).toSorted((a, b) => a.from - b.from)
-  const newest = current.at(-1)
+  const observations = getObservationsSinceChange(evidence).toSorted((a, b) => a.from - b.from)
+  const newest = observations.at(-1)
   if (newest === undefined)
     return notVerified(
       evidence.observations.length > 0 ? 'no calls observed since the last change' : 'no calls observed',
@@ -23,8 +23,8 @@ export function getCallVerdict(evidence: CallEvidence, timeoutSeconds: number, n
   const { source, at: observedAt } = newest
   const { calls = 0, failed = 0 } = newest.counts
   if (failed > 0) {
-    const lastSuccess = current.findLastIndex(({ counts }) => !counts.failed)
-    const error = current
+    const lastSuccess = observations.findLastIndex(({ counts }) => !counts.failed)
+    const error = observations
       .slice(lastSuccess + 1)
       .findLast(observation => observation.error !== undefined)?.error
     if (source === 'totals' ? failed <= calls / 2 : failed < calls / 10)
@@ -33,7 +33,7 @@ export function getCallVerdict(evidence: CallEvidence, timeoutSeconds: number, n
   }
   if (now - observedAt > successExpiryMs) return notVerified('no calls observed in the last hour')
   // Latency comes only from metrics, because a test call's duration includes the whole request.
-  const counts = current.findLast(observation => observation.source !== 'test')?.counts ?? {}
+  const counts = observations.findLast(observation => observation.source !== 'test')?.counts ?? {}
   const hasP99 = (counts.calls ?? 0) >= minCallsForP99
   const latency = counts.failed ? null : quantile(counts, hasP99 ? 0.99 : 0.5)
   if (latency === null || latency.min < Math.min(timeoutSeconds / 4, 2.5))
@@ -53,7 +53,7 @@ function getObservationsSinceChange({
     if (at < changedAt || source !== 'totals') return at >= changedAt
     // Cumulative totals may include calls from before the webhook changed. Ignore their failures if an error
     // was logged before the change, and their successes if the change is recent.
-    return counts.failed ? !hasEarlierError : at - changedAt > recentMs
+    return counts.failed ? !hasEarlierError : at - changedAt > recentWindowMs
   })
 }
 

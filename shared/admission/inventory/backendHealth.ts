@@ -81,7 +81,7 @@ export interface BackendEntry extends BackendHealth {
   /** The CRD or the APIService. */
   readonly ref: ObjectRef
   /** The message of an APIService's Available condition if it is False. */
-  readonly unavailable: string | null
+  readonly unavailableReason: string | null
 }
 
 export interface BackendInventory {

@@ -31,7 +31,7 @@ export function findSlowChains(
   namespaces: readonly Labels[],
 ): ReadonlyMap<Webhook, SlowChain> {
   const mutating = webhooks.filter(item => item.phase === 'mutating')
-  const worst = new Map<Webhook, SlowChain>()
+  const slowest = new Map<Webhook, SlowChain>()
   const seen = new Set<string>()
   for (const request of enumerateRequests(mutating)) {
     const matching = mutating.filter(item => webhookMatches(item, request))
@@ -43,10 +43,10 @@ export function findSlowChains(
     if (seconds <= requestLimitSeconds) continue
     const slowChain = { webhooks: chain, seconds, request: formatRequest(request) }
     for (const webhook of chain) {
-      if ((worst.get(webhook)?.seconds ?? 0) < seconds) worst.set(webhook, slowChain)
+      if ((slowest.get(webhook)?.seconds ?? 0) < seconds) slowest.set(webhook, slowChain)
     }
   }
-  return worst
+  return slowest
 }
 
 export function sumTimeouts(webhooks: readonly Webhook[]): number {
@@ -93,18 +93,18 @@ function findSlowestChain(webhooks: readonly Webhook[], namespaces: readonly Lab
     namespaces.length > 0 ? namespaces : labelCombinations(webhooks.map(item => item.namespaceSelector)),
     webhooks,
   )
-  let worst: readonly Webhook[] = []
+  let slowest: readonly Webhook[] = []
   for (const namespaceLabels of namespaceLabelSets) {
     const inNamespace = webhooks.filter(
       item => selectorMatches(item.namespaceSelector, namespaceLabels) !== false,
     )
-    if (sumTimeouts(inNamespace) <= Math.max(sumTimeouts(worst), requestLimitSeconds)) continue
+    if (sumTimeouts(inNamespace) <= Math.max(sumTimeouts(slowest), requestLimitSeconds)) continue
     for (const labels of objectLabelSets) {
       const chain = inNamespace.filter(item => selectorMatches(item.objectSelector, labels) !== false)
-      if (sumTimeouts(chain) > sumTimeouts(worst)) worst = chain
+      if (sumTimeouts(chain) > sumTimeouts(slowest)) slowest = chain
     }
   }
-  return worst
+  return slowest
 }
 
 // Keeps one namespace from each group that the selectors treat identically.

@@ -5,34 +5,34 @@ import { parseAllDocuments } from 'yaml'
 import { describeRules } from '#shared/admission/model/format.ts'
 import { readWebhooks } from '#shared/admission/model/webhooks.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { known, served } from '#test/support/admission/cluster.ts'
+import { knownList, servedApis } from '#test/support/admission/cluster.ts'
 import { buildPolicyInventory } from './policyInventory.ts'
 import { buildWebhookInventory } from './webhookInventory.ts'
 
 // Manifests from public projects, stored next to the checkout. The tests are skipped without them.
-const shared = process.env.GATEHOUSE_SHARED ?? join(import.meta.dirname, '../../../../shared')
-const corpus = join(shared, 'corpus')
-const hasCorpus = existsSync(corpus)
-if (!hasCorpus) console.warn(`skipped: no corpus of manifests at ${corpus} (set GATEHOUSE_SHARED)`)
+const sharedDir = process.env.GATEHOUSE_SHARED ?? join(import.meta.dirname, '../../../../shared')
+const corpusDir = join(sharedDir, 'corpus')
+const hasCorpus = existsSync(corpusDir)
+if (!hasCorpus) console.warn(`skipped: no corpus of manifests at ${corpusDir} (set GATEHOUSE_SHARED)`)
 
 const group = 'admissionregistration.k8s.io/'
 
 function loadObjects(file: string): readonly KubeObject[] {
-  return parseAllDocuments(readFileSync(join(corpus, file), 'utf8'), { uniqueKeys: false })
+  return parseAllDocuments(readFileSync(join(corpusDir, file), 'utf8'), { uniqueKeys: false })
     .map(document => ('toJS' in document ? (document.toJS() as KubeObject | null) : null))
     .flatMap(object => (object?.kind === 'List' ? (object.items as KubeObject[]) : [object]))
     .filter(object => object !== null && String(object.apiVersion).startsWith(group)) as readonly KubeObject[]
 }
 
 function listFiles(): readonly string[] {
-  return readdirSync(corpus, { recursive: true, encoding: 'utf8' }).filter(file => file.endsWith('.yaml'))
+  return readdirSync(corpusDir, { recursive: true, encoding: 'utf8' }).filter(file => file.endsWith('.yaml'))
 }
 
 function filterByKind(objects: readonly KubeObject[], kind: string) {
-  return known(...objects.filter(object => object.kind === kind))
+  return knownList(...objects.filter(object => object.kind === kind))
 }
 
-const noBundle = { certificates: [], rejected: 0, failure: 'notPem' } as const
+const noBundle = { certificates: [], invalidCount: 0, failure: 'notPem' } as const
 
 function inspectWebhooks(objects: readonly KubeObject[]) {
   return buildWebhookInventory({
@@ -40,10 +40,10 @@ function inspectWebhooks(objects: readonly KubeObject[]) {
       mutating: filterByKind(objects, 'MutatingWebhookConfiguration'),
       validating: filterByKind(objects, 'ValidatingWebhookConfiguration'),
     },
-    namespaces: known(),
-    served,
-    services: () => known(),
-    slices: () => known(),
+    namespaces: knownList(),
+    served: servedApis,
+    services: () => knownList(),
+    slices: () => knownList(),
     decode: () => noBundle,
     now: 0,
   })
@@ -59,9 +59,9 @@ function inspectPolicies(objects: readonly KubeObject[]) {
       validating: filterByKind(objects, 'ValidatingAdmissionPolicyBinding'),
       mutating: filterByKind(objects, 'MutatingAdmissionPolicyBinding'),
     },
-    namespaces: known(),
-    served,
-    parameters: () => known(),
+    namespaces: knownList(),
+    served: servedApis,
+    parameters: () => knownList(),
   })
 }
 
@@ -138,8 +138,8 @@ describe.skipIf(!hasCorpus)('manifests from public projects', () => {
     expect(new Set(entries.map(entry => entry.id)).size).toBe(entries.length)
   })
 
-  const getProblemIds = (...names: string[]) => {
-    const inventory = inspectPolicies(names.flatMap(loadObjects))
+  const getProblemIds = (...files: string[]) => {
+    const inventory = inspectPolicies(files.flatMap(loadObjects))
     return [...inventory.policies, ...inventory.bindings].flatMap(entry =>
       entry.problems.map(problem => problem.id),
     )
@@ -153,13 +153,17 @@ describe.skipIf(!hasCorpus)('manifests from public projects', () => {
       ['kubernetes-website/csr-delegation-policy.yaml', 'kubernetes-website/csr-delegation-binding.yaml'],
       'parameter-missing',
     ],
-  ])('given %j, reports %s', (names, code) => {
-    expect(getProblemIds(...names)).toContain(code)
+  ])('given %j, reports %s', (files, findingId) => {
+    expect(getProblemIds(...files)).toContain(findingId)
   })
 
   it('parses early alpha versions of the API', () => {
-    const [old] = inspectPolicies(loadObjects('kubernetes-website/vap-v1alpha1-old-paramkind.yaml')).policies
-    expect(old?.policy.paramKind).toMatchObject({ apiVersion: expect.stringContaining('rules.example.com') })
+    const [alphaEntry] = inspectPolicies(
+      loadObjects('kubernetes-website/vap-v1alpha1-old-paramkind.yaml'),
+    ).policies
+    expect(alphaEntry?.policy.paramKind).toMatchObject({
+      apiVersion: expect.stringContaining('rules.example.com'),
+    })
     const [draft] = inspectPolicies(
       loadObjects('kubernetes-enhancements/kep3962-sidecar-policy-jsonpatch.yaml'),
     ).policies

@@ -63,9 +63,10 @@ function findUnservedVersions(
   served: ServedResources,
 ): readonly string[] {
   if (group === '*' || served.failedGroups.has(group)) return []
-  const [main = '', sub = ''] = resource.split('/')
+  const [baseResource = '', sub = ''] = resource.split('/')
   const kinds = served.resources.filter(
-    kind => kind.group === group && resourceMatches(main, kind.resource, '') && hasSubresource(kind, sub),
+    kind =>
+      kind.group === group && resourceMatches(baseResource, kind.resource, '') && hasSubresource(kind, sub),
   )
   if (kinds.length === 0) return rule.apiVersions
   if (matchPolicy !== 'Exact' && isCustomGroup(group)) return []

@@ -58,11 +58,11 @@ function checkObjectOnDelete(policy: Policy): EntryFinding | null {
   )
 }
 
-export const notBound = (): EntryFinding =>
+export const notBoundFinding = (): EntryFinding =>
   createEntryFinding('policy-not-bound', 'not bound', 'A policy without a binding has no effect.')
 
 /** @param readError Why the bindings could not be fully listed, if known. */
-export function bindingsUnreadable(readError: AppErrorBody | null): EntryFinding {
+export function unreadableBindingsFinding(readError: AppErrorBody | null): EntryFinding {
   const isMissingFromSnapshot = isNotInSnapshot(readError)
   return createUncheckedFinding(
     isMissingFromSnapshot ? 'bindings not in snapshot' : 'bindings unknown',
@@ -73,7 +73,7 @@ export function bindingsUnreadable(readError: AppErrorBody | null): EntryFinding
   )
 }
 
-export function policyMissing(binding: Binding): EntryFinding {
+export function missingPolicyFinding(binding: Binding): EntryFinding {
   const reason =
     binding.policyName === ''
       ? 'The binding has no policyName.'
@@ -86,7 +86,7 @@ export function policyMissing(binding: Binding): EntryFinding {
   )
 }
 
-export function policyUnreadable(readError: AppErrorBody): EntryFinding {
+export function unreadablePolicyFinding(readError: AppErrorBody): EntryFinding {
   const isMissingFromSnapshot = isNotInSnapshot(readError)
   return createUncheckedFinding(
     isMissingFromSnapshot ? 'policy not in snapshot' : 'policy unknown',
@@ -95,7 +95,7 @@ export function policyUnreadable(readError: AppErrorBody): EntryFinding {
   )
 }
 
-export const noMatchingNamespace = (): EntryFinding =>
+export const noNamespaceFinding = (): EntryFinding =>
   createEntryFinding(
     'reaches-nothing',
     'no matching namespace',
@@ -108,9 +108,9 @@ export function checkParams(
   binding: Binding,
   params: ParamResolution,
 ): readonly EntryFinding[] {
-  const unset = checkNotFoundAction(binding, params)
+  const actionProblem = checkNotFoundAction(binding, params)
   const problem = checkParamResolution(policy, binding, params)
-  return [problem, unset].filter(item => item !== null)
+  return [problem, actionProblem].filter(item => item !== null)
 }
 
 function checkParamResolution(

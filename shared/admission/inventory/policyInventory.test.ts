@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { binding, denied, known, namespace, policy, served } from '#test/support/admission/cluster.ts'
+import {
+  binding,
+  deniedList,
+  knownList,
+  namespace,
+  policy,
+  servedApis,
+} from '#test/support/admission/cluster.ts'
 import { buildPolicyInventory, type PolicySnapshot } from './policyInventory.ts'
 
 const configMap = (ns: string, name: string): KubeObject => ({
@@ -14,20 +21,22 @@ function inventory(
 ) {
   const { policyObjects = [], bindingObjects = [], ...rest } = overrides
   return buildPolicyInventory({
-    policies: { validating: known(...policyObjects), mutating: known() },
-    bindings: { validating: known(...bindingObjects), mutating: known() },
-    namespaces: known(
+    policies: { validating: knownList(...policyObjects), mutating: knownList() },
+    bindings: { validating: knownList(...bindingObjects), mutating: knownList() },
+    namespaces: knownList(
       namespace('shop', { team: 'shop' }),
       namespace('pay', { team: 'pay' }),
       namespace('kube-system'),
     ),
-    served,
-    parameters: () => known(),
+    served: servedApis,
+    parameters: () => knownList(),
     ...rest,
   })
 }
 const problemIds = (problems: readonly { id: string }[] | undefined) => problems?.map(item => item.id)
-const team = (...values: string[]) => ({ matchExpressions: [{ key: 'team', operator: 'In', values }] })
+const teamSelector = (...values: string[]) => ({
+  matchExpressions: [{ key: 'team', operator: 'In', values }],
+})
 const paramKind = { apiVersion: 'v1', kind: 'ConfigMap' }
 
 describe('policy bindings', () => {
@@ -45,16 +54,19 @@ describe('policy bindings', () => {
     const { bindings } = inventory({
       policyObjects: [policy('p', { paramKind: { apiVersion: 'missing.example.com/v1', kind: 'Missing' } })],
       bindingObjects: [
-        binding('a', 'p', { paramRef: { name: 'a' }, matchResources: { namespaceSelector: team('shop') } }),
+        binding('a', 'p', {
+          paramRef: { name: 'a' },
+          matchResources: { namespaceSelector: teamSelector('shop') },
+        }),
       ],
     })
-    expect(bindings[0]?.reach?.everyNamespace).toBe(true)
+    expect(bindings[0]?.reach?.isAllNamespaces).toBe(true)
   })
 
   it('does not report a policy as unbound if bindings are unreadable', () => {
     const { policies, sources } = inventory({
       policyObjects: [policy('p')],
-      bindings: { validating: denied, mutating: known() },
+      bindings: { validating: deniedList, mutating: knownList() },
     })
     expect(problemIds(policies[0]?.problems)).toEqual(['unchecked'])
     expect(sources.find(item => item.kind === 'ValidatingAdmissionPolicyBinding')).toMatchObject({
@@ -65,18 +77,18 @@ describe('policy bindings', () => {
   it('reports no problems while bindings are loading', () => {
     const { policies } = inventory({
       policyObjects: [policy('p')],
-      bindings: { validating: { state: 'loading' }, mutating: known() },
+      bindings: { validating: { state: 'loading' }, mutating: knownList() },
     })
     expect(policies[0]?.problems).toEqual([])
   })
 
   it('reports a missing policy, unless policies are unreadable', () => {
-    expect(problemIds(inventory({ bindingObjects: [binding('a', 'missing')] }).bindings[0]?.problems)).toEqual([
-      'binding-without-policy',
-    ])
+    expect(
+      problemIds(inventory({ bindingObjects: [binding('a', 'missing')] }).bindings[0]?.problems),
+    ).toEqual(['binding-without-policy'])
     const unreadable = inventory({
       bindingObjects: [binding('a', 'missing')],
-      policies: { validating: denied, mutating: known() },
+      policies: { validating: deniedList, mutating: knownList() },
     })
     expect(problemIds(unreadable.bindings[0]?.problems)).toEqual(['unchecked'])
   })
@@ -85,7 +97,7 @@ describe('policy bindings', () => {
     const mutating = { ...policy('p'), kind: 'MutatingAdmissionPolicy' }
     const { bindings } = inventory({
       bindingObjects: [binding('a', 'p')],
-      policies: { validating: known(), mutating: known(mutating) },
+      policies: { validating: knownList(), mutating: knownList(mutating) },
     })
     expect(bindings[0]?.policy).toBeNull()
   })
@@ -95,20 +107,20 @@ describe("a binding's reach (the namespaces and resources it applies to)", () =>
   it('is the intersection of policy and binding', () => {
     const constrained = policy('p', {
       matchConstraints: {
-        namespaceSelector: team('shop', 'pay'),
+        namespaceSelector: teamSelector('shop', 'pay'),
         resourceRules: [{ operations: ['*'], apiGroups: [''], apiVersions: ['v1'], resources: ['pods'] }],
       },
     })
     const { bindings } = inventory({
       policyObjects: [constrained],
       bindingObjects: [
-        binding('a', 'p', { matchResources: { namespaceSelector: team('pay', 'x') } }),
+        binding('a', 'p', { matchResources: { namespaceSelector: teamSelector('pay', 'x') } }),
         binding('b', 'p'),
       ],
     })
     expect(bindings[0]?.reach).toMatchObject({
       namespaces: ['pay'],
-      everyNamespace: false,
+      isAllNamespaces: false,
       scopeSummary: 'namespaces with team in (shop, pay), limited to namespaces with team in (pay, x)',
       currentSummary: '1 namespace',
     })
@@ -120,13 +132,13 @@ describe("a binding's reach (the namespaces and resources it applies to)", () =>
   it('is reported as a problem if no namespace matches', () => {
     const { bindings } = inventory({
       policyObjects: [policy('p')],
-      bindingObjects: [binding('a', 'p', { matchResources: { namespaceSelector: team('unused') } })],
+      bindingObjects: [binding('a', 'p', { matchResources: { namespaceSelector: teamSelector('unused') } })],
     })
     expect(problemIds(bindings[0]?.problems)).toEqual(['reaches-nothing'])
   })
 
   it('has no namespaces for cluster-scoped kinds', () => {
-    const roles = policy('p', {
+    const clusterRolePolicy = policy('p', {
       matchConstraints: {
         resourceRules: [
           {
@@ -139,8 +151,8 @@ describe("a binding's reach (the namespaces and resources it applies to)", () =>
       },
     })
     const { bindings } = inventory({
-      policyObjects: [roles],
-      bindingObjects: [binding('a', 'p', { matchResources: { namespaceSelector: team('shop') } })],
+      policyObjects: [clusterRolePolicy],
+      bindingObjects: [binding('a', 'p', { matchResources: { namespaceSelector: teamSelector('shop') } })],
     })
     expect(bindings[0]?.reach).toMatchObject({ namespaces: null, currentSummary: 'cluster-scoped objects' })
     expect(bindings[0]?.problems).toEqual([])
@@ -150,7 +162,7 @@ describe("a binding's reach (the namespaces and resources it applies to)", () =>
     const { bindings, namespaces } = inventory({
       policyObjects: [policy('p')],
       bindingObjects: [binding('a', 'p')],
-      namespaces: denied,
+      namespaces: deniedList,
     })
     expect(bindings[0]?.reach?.currentSummary).toBe('namespaces unknown')
     expect(namespaces).toBeNull()
@@ -158,7 +170,11 @@ describe("a binding's reach (the namespaces and resources it applies to)", () =>
 })
 
 describe('parameters', () => {
-  const resolve = (spec: object, ref: object, parameters: PolicySnapshot['parameters'] = () => known()) => {
+  const resolve = (
+    spec: object,
+    ref: object,
+    parameters: PolicySnapshot['parameters'] = () => knownList(),
+  ) => {
     const result = inventory({
       policyObjects: [policy('p', { paramKind, ...spec })],
       bindingObjects: [binding('a', 'p', { paramRef: { parameterNotFoundAction: 'Deny', ...ref } })],
@@ -181,33 +197,33 @@ describe('parameters', () => {
 
   it('do not match an object with the same name in another namespace', () => {
     const { entry } = resolve({}, { name: 'limits', namespace: 'shop' }, () =>
-      known(configMap('pay', 'limits')),
+      knownList(configMap('pay', 'limits')),
     )
     expect(problemIds(entry?.problems)).toEqual(['parameter-missing'])
   })
 
   it('are unknown rather than missing if unreadable', () => {
-    const { entry, params } = resolve({}, { name: 'limits', namespace: 'shop' }, () => denied)
+    const { entry, params } = resolve({}, { name: 'limits', namespace: 'shop' }, () => deniedList)
     expect(entry?.problems).toMatchObject([{ id: 'unchecked', severity: 'info' }])
     expect(params?.type).toBe('unreadable')
   })
 
   it('are found by name', () => {
     const { entry, params } = resolve({}, { name: 'limits', namespace: 'shop' }, () =>
-      known(configMap('shop', 'limits')),
+      knownList(configMap('shop', 'limits')),
     )
     expect(entry?.problems).toEqual([])
     expect(params).toMatchObject({ found: [{ namespace: 'shop', name: 'limits' }] })
   })
 
   it('include every object that matches the selector', () => {
-    const found = known(configMap('shop', 'x'), configMap('shop', 'y'))
-    const { params } = resolve({}, { selector: {}, namespace: 'shop' }, () => found)
+    const configMaps = knownList(configMap('shop', 'x'), configMap('shop', 'y'))
+    const { params } = resolve({}, { selector: {}, namespace: 'shop' }, () => configMaps)
     expect(params).toMatchObject({ found: [{ name: 'x' }, { name: 'y' }] })
   })
 
   it('are looked up per request namespace if paramRef has no namespace', () => {
-    const { entry } = resolve({}, { name: 'limits' }, () => known(configMap('shop', 'limits')))
+    const { entry } = resolve({}, { name: 'limits' }, () => knownList(configMap('shop', 'limits')))
     expect(entry?.params).toMatchObject({ type: 'resolved', missingIn: ['kube-system', 'pay'] })
     expect(entry?.problems[0]?.detail).toContain('not found in namespaces kube-system and pay')
   })
@@ -234,8 +250,8 @@ describe('parameters', () => {
       'parameter-kind-not-served',
     ],
     ['a paramRef but no paramKind', { paramKind: undefined }, { name: 'a' }, 'parameter-ignored'],
-  ])('are reported as a problem given %s', (_name, spec, ref, code) => {
-    expect(problemIds(resolve(spec, ref).entry?.problems)).toEqual([code])
+  ])('are reported as a problem given %s', (_name, spec, ref, findingId) => {
+    expect(problemIds(resolve(spec, ref).entry?.problems)).toEqual([findingId])
   })
 
   it('are null if the binding has no paramRef', () => {
@@ -250,7 +266,7 @@ describe('parameters', () => {
     const { bindings } = inventory({
       policyObjects: [policy('p', { paramKind })],
       bindingObjects: [binding('a', 'p', { paramRef: { name: 'limits', namespace: 'shop' } })],
-      parameters: () => known(configMap('shop', 'limits')),
+      parameters: () => knownList(configMap('shop', 'limits')),
     })
     expect(problemIds(bindings[0]?.problems)).toEqual(['parameter-action-unset'])
   })
@@ -276,6 +292,6 @@ describe('expressions', () => {
 })
 
 it('reports unserved kinds without failing', () => {
-  const { sources } = inventory({ policies: { validating: known(), mutating: { state: 'notServed' } } })
+  const { sources } = inventory({ policies: { validating: knownList(), mutating: { state: 'notServed' } } })
   expect(sources.map(item => item.state)).toEqual(['live', 'live', 'notServed', 'live', 'live'])
 })

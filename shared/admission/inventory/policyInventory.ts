@@ -32,13 +32,13 @@ import {
 } from '#shared/kube/index.ts'
 import { checkRulesServed } from './notServed.ts'
 import {
-  bindingsUnreadable,
   checkParams,
   checkPolicy,
-  noMatchingNamespace,
-  notBound,
-  policyMissing,
-  policyUnreadable,
+  missingPolicyFinding,
+  noNamespaceFinding,
+  notBoundFinding,
+  unreadableBindingsFinding,
+  unreadablePolicyFinding,
 } from './policyFindings.ts'
 import { computeReach, createReachContext, type Reach, type ReachContext } from './reach.ts'
 
@@ -47,9 +47,9 @@ export interface PolicyEntry {
   readonly ref: ObjectRef
   readonly policy: Policy
   /** A one-line summary of the rules. */
-  readonly matches: string
+  readonly ruleSummary: string
   /** The served resources that the rules' wildcards expand to. */
-  readonly covers: readonly string[]
+  readonly wildcardResources: readonly string[]
   readonly bindings: readonly string[]
   readonly problems: readonly EntryFinding[]
 }
@@ -136,9 +136,9 @@ function getKindName(flavor: PolicyFlavor, suffix: string): string {
   return `${flavor === 'mutating' ? 'Mutating' : 'Validating'}AdmissionPolicy${suffix}`
 }
 
-function toRef(entry: Policy | Binding, plural: 'policy' | 'binding'): ObjectRef {
+function toRef(entry: Policy | Binding, type: 'policy' | 'binding'): ObjectRef {
   const version = entry.apiVersion.split('/')[1] ?? 'v1'
-  const resource = plurals[plural][entry.flavor]
+  const resource = plurals[type][entry.flavor]
   return {
     resource: { group: 'admissionregistration.k8s.io', version, resource },
     namespace: '',
@@ -153,20 +153,20 @@ function createPolicyEntry(
   snapshot: PolicySnapshot,
 ): PolicyEntry {
   const result = snapshot.bindings[policy.flavor]
-  const unbound =
+  const bindingProblem =
     bindings.length > 0 || result.state === 'loading'
       ? null
       : result.state === 'known' && result.partial === undefined
-        ? notBound()
-        : bindingsUnreadable(getListError(result))
+        ? notBoundFinding()
+        : unreadableBindingsFinding(getListError(result))
   const unserved = checkRulesServed(policy.match.rules, policy.match.matchPolicy.value, snapshot.served)
-  const problems = [unbound, unserved].filter(item => item !== null)
+  const problems = [bindingProblem, unserved].filter(item => item !== null)
   return {
     id,
     ref: toRef(policy, 'policy'),
     policy,
-    matches: describeRules(policy.match.rules),
-    covers: expandWildcards(policy.match.rules, snapshot.served),
+    ruleSummary: describeRules(policy.match.rules),
+    wildcardResources: expandWildcards(policy.match.rules, snapshot.served),
     bindings: bindings.map(item => item.id),
     problems: sortBySeverity([...problems, ...checkPolicy(policy)]),
   }
@@ -196,7 +196,7 @@ function createBindingEntry(
   if (policy === null) {
     const result = snapshot.policies[binding.flavor]
     const readError = getListError(result)
-    const problem = readError === null ? policyMissing(binding) : policyUnreadable(readError)
+    const problem = readError === null ? missingPolicyFinding(binding) : unreadablePolicyFinding(readError)
     const problems = result.state === 'loading' ? [] : [problem]
     return { ...entry, policy: null, params: { type: 'none' }, reach: null, problems }
   }
@@ -216,7 +216,7 @@ function createBindingEntry(
       ? null
       : checkRulesServed(binding.match.rules, binding.match.matchPolicy.value, snapshot.served)
   const noMatchProblems =
-    reach.namespaces?.length === 0 && !reach.clusterScopedKinds ? [noMatchingNamespace()] : []
+    reach.namespaces?.length === 0 && !reach.hasClusterKinds ? [noNamespaceFinding()] : []
   return {
     ...entry,
     policy: `${policy.flavor}/${policy.name}`,

@@ -28,11 +28,11 @@ export interface Reach {
   /** Matching existing namespaces, sorted. Null if unknown or if only cluster-scoped kinds match. */
   readonly namespaces: readonly string[] | null
   /** True if every existing namespace matches. */
-  readonly everyNamespace: boolean
+  readonly isAllNamespaces: boolean
   /** An object selector or a match condition excludes some objects. */
   readonly isNarrowed: boolean
-  readonly namespacedKinds: boolean
-  readonly clusterScopedKinds: boolean
+  readonly hasNamespacedKinds: boolean
+  readonly hasClusterKinds: boolean
   /** A one-line summary of what currently matches. */
   readonly currentSummary: string
 }
@@ -85,25 +85,25 @@ export interface Matcher {
 /** Returns the intersection of the matchers. A matcher without rules does not restrict resources. */
 export function computeReach(matchers: readonly Matcher[], cluster: ReachContext): Reach {
   const scopes = matchers.map(item => getKindScopes(item.rules, cluster.served.resources))
-  const namespacedKinds = scopes.every(item => item.namespaced)
-  const clusterScopedKinds = scopes.every(item => item.cluster)
+  const hasNamespacedKinds = scopes.every(item => item.namespaced)
+  const hasClusterKinds = scopes.every(item => item.cluster)
   const identities = cluster.namespaces ?? []
   // The API server fails a request on an invalid selector. It does not skip the webhook or policy.
   const isValid = matchers.every(item => isValidSelector(item.namespaceSelector))
-  const isKnown = cluster.namespaces !== null && namespacedKinds && isValid
+  const isKnown = cluster.namespaces !== null && hasNamespacedKinds && isValid
   const selected = matchers.map(item => cluster.selectNamespaces(item.namespaceSelector))
   const matching = identities.filter(item => selected.every(names => names.has(item.name)))
   const namespaces = isKnown ? matching.map(item => item.name).sort() : null
-  const everyNamespace = isKnown && matching.length === identities.length
+  const isAllNamespaces = isKnown && matching.length === identities.length
   const rules = matchers.map(item => item.rules).filter(item => item.length > 0)
   const reach = {
-    scopeSummary: describeSelectors(matchers, namespacedKinds),
+    scopeSummary: describeSelectors(matchers, hasNamespacedKinds),
     resourceSummary: rules.length === 0 ? 'nothing' : rules.map(describeResources).join(', limited to '),
     namespaces,
-    everyNamespace,
+    isAllNamespaces,
     isNarrowed: matchers.some(item => !isEmptySelector(item.objectSelector) || item.matchConditions?.length),
-    namespacedKinds,
-    clusterScopedKinds,
+    hasNamespacedKinds,
+    hasClusterKinds,
   }
   const isServed =
     cluster.served.resources.length === 0 ||
@@ -121,10 +121,10 @@ export function computeReach(matchers: readonly Matcher[], cluster: ReachContext
 }
 
 // Cluster-scoped requests pass every namespaceSelector.
-function describeSelectors(matchers: readonly Matcher[], namespacedKinds: boolean): string {
+function describeSelectors(matchers: readonly Matcher[], hasNamespacedKinds: boolean): string {
   const nonEmpty = matchers.map(item => item.namespaceSelector).filter(item => !isEmptySelector(item))
   const selectors = [...new Set(nonEmpty.map(describeNamespaceSelector))]
-  const namespaces = !namespacedKinds
+  const namespaces = !hasNamespacedKinds
     ? 'cluster-scoped objects'
     : selectors.length === 0
       ? 'all namespaces'
@@ -134,12 +134,12 @@ function describeSelectors(matchers: readonly Matcher[], namespacedKinds: boolea
 }
 
 function describeCurrentReach(reach: Omit<Reach, 'currentSummary'>, unknownNamespacesLabel: string): string {
-  if (!reach.namespacedKinds) return 'cluster-scoped objects'
-  const suffix = reach.clusterScopedKinds ? ' and cluster-scoped objects' : ''
+  if (!reach.hasNamespacedKinds) return 'cluster-scoped objects'
+  const suffix = reach.hasClusterKinds ? ' and cluster-scoped objects' : ''
   if (reach.namespaces === null) return `${unknownNamespacesLabel}${suffix}`
   const count = reach.namespaces.length
-  if (count === 0) return reach.clusterScopedKinds ? 'cluster-scoped objects only' : 'no matching namespace'
-  return `${reach.everyNamespace ? 'all ' : ''}${pluralize(count, 'namespace')}${suffix}`
+  if (count === 0) return reach.hasClusterKinds ? 'cluster-scoped objects only' : 'no matching namespace'
+  return `${reach.isAllNamespaces ? 'all ' : ''}${pluralize(count, 'namespace')}${suffix}`
 }
 
 function matchesServedKind(rules: readonly Rule[], served: readonly ResourceInfo[]): boolean {

@@ -57,10 +57,10 @@ export function checkCallPath(webhook: WebhookTarget, { service }: CallPath): re
   const name = `${service.ref.namespace}/${service.ref.name}`
   if (service.state === 'missing')
     return fail('service-missing', 'no Service', `Service ${name} does not exist.`)
-  const endpoints = checkEndpoints(webhook, service, name)
-  if (service.servicePort !== null) return endpoints
+  const endpointFindings = checkEndpoints(webhook, service, name)
+  if (service.servicePort !== null) return endpointFindings
   const message = `Service ${name} does not expose port ${service.port}${service.isPortExplicit ? '' : ' (the default)'}.`
-  return [...fail('service-port-missing', 'port not found', message), ...endpoints]
+  return [...fail('service-port-missing', 'port not found', message), ...endpointFindings]
 }
 
 function checkEndpoints(webhook: WebhookTarget, service: ServicePath, name: string): readonly EntryFinding[] {
@@ -216,7 +216,7 @@ export function checkDeadlock(
 ): EntryFinding | null {
   const service = serviceOf(webhook)
   if (service === null || path.service === null || webhook.failurePolicy.value === 'Ignore') return null
-  const pods = {
+  const createPodRequest = {
     operation: 'CREATE',
     group: '',
     version: 'v1',
@@ -224,11 +224,11 @@ export function checkDeadlock(
     subresource: '',
     namespaced: true,
   }
-  if (!webhookMatches(webhook, pods)) return null
+  if (!webhookMatches(webhook, createPodRequest)) return null
   const labels = getLabels(service.namespace)
   if (labels === null || selectorMatches(webhook.namespaceSelector, labels) !== true) return null
   if (selectorMatches(webhook.objectSelector, path.service.podLabels) !== true) return null
-  const conditions = webhook.matchConditions.length > 0 ? ', unless a match condition excludes them' : ''
+  const conditionNote = webhook.matchConditions.length > 0 ? ', unless a match condition excludes them' : ''
   const isDown =
     path.service.slicesState === 'missing' ||
     (path.service.slicesState === 'exists' && path.service.ready === 0)
@@ -236,14 +236,14 @@ export function checkDeadlock(
     return createEntryFinding(
       'webhook-deadlock',
       'webhook-deadlock',
-      `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail, and has no ready endpoints. Matching Pods, including its own, cannot be created${conditions}.`,
+      `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail, and has no ready endpoints. Matching Pods, including its own, cannot be created${conditionNote}.`,
       { severity: 'high' },
     )
   }
   return createEntryFinding(
     'blocks-own-namespace',
     'deadlock risk',
-    `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail. If all its Pods stop, they cannot be recreated${conditions}.`,
+    `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail. If all its Pods stop, they cannot be recreated${conditionNote}.`,
   )
 }
 

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
-  denied,
-  known,
+  deniedList,
+  endpointSlice,
+  knownList,
   namespace,
-  served,
+  servedApis,
   service,
-  slice,
   webhooks,
 } from '#test/support/admission/cluster.ts'
 import { buildWebhookInventory, type WebhookSnapshot } from './webhookInventory.ts'
@@ -27,17 +27,17 @@ function bundle(days: number, overrides: object = {}, startDay = -30): Certifica
     fingerprint: 'AA',
     ...overrides,
   }
-  return { certificates: [certificate], rejected: 0, failure: '' }
+  return { certificates: [certificate], invalidCount: 0, failure: '' }
 }
 
 function inventory(configurations: KubeObject[], overrides: Partial<WebhookSnapshot> = {}) {
-  const byKind = (kind: string) => known(...configurations.filter(item => item.kind.startsWith(kind)))
+  const byKind = (kind: string) => knownList(...configurations.filter(item => item.kind.startsWith(kind)))
   return buildWebhookInventory({
     configurations: { mutating: byKind('Mutating'), validating: byKind('Validating') },
-    namespaces: known(namespace('acme'), namespace('shop', { team: 'shop' })),
-    served,
-    services: ns => known(service(ns, 'hook')),
-    slices: ns => known(slice(ns, 'hook', [true, true])),
+    namespaces: knownList(namespace('acme'), namespace('shop', { team: 'shop' })),
+    served: servedApis,
+    services: ns => knownList(service(ns, 'hook')),
+    slices: ns => knownList(endpointSlice(ns, 'hook', [true, true])),
     decode: () => bundle(300),
     now,
     ...overrides,
@@ -68,10 +68,13 @@ it('reports the endpoints of a healthy webhook and no problems', () => {
 
 describe('Service', () => {
   it('ignores a Service with the same name in another namespace', () => {
-    const decoy = [service('shop', 'hook'), service('acme', 'hook-2')]
+    const unrelatedServices = [service('shop', 'hook'), service('acme', 'hook-2')]
     const entry = inspectWebhook(
       {},
-      { services: () => known(...decoy), slices: () => known(slice('shop', 'hook', [true])) },
+      {
+        services: () => knownList(...unrelatedServices),
+        slices: () => knownList(endpointSlice('shop', 'hook', [true])),
+      },
     )
     expect(entry?.path.service).toMatchObject({ state: 'missing', total: 0 })
     expect(problemIds(entry)).toEqual(['service-missing'])
@@ -80,20 +83,32 @@ describe('Service', () => {
   it.each([
     [
       'reports a port that is not exposed',
-      { services: () => known(service('acme', 'hook', { ports: [{ port: 80 }] })) },
+      { services: () => knownList(service('acme', 'hook', { ports: [{ port: 80 }] })) },
       ['service-port-missing'],
     ],
-    ['reports a missing EndpointSlice', { slices: () => known() }, ['service-no-endpoints']],
+    ['reports a missing EndpointSlice', { slices: () => knownList() }, ['service-no-endpoints']],
     [
       'ignores the EndpointSlice of another Service',
-      { slices: () => known(slice('acme', 'hook2', [true])) },
+      { slices: () => knownList(endpointSlice('acme', 'hook2', [true])) },
       ['service-no-endpoints'],
     ],
-    ['reports an empty EndpointSlice', { slices: () => known(slice('acme', 'hook', [])) }, ['service-not-ready']],
-    ['reports that no endpoint is ready', { slices: () => known(slice('acme', 'hook', [false, false])) }, ['service-not-ready']],
-    ['accepts one ready endpoint out of two', { slices: () => known(slice('acme', 'hook', [false, true])) }, []],
-    ['reports a forbidden Service as unchecked', { services: () => denied }, ['unchecked']],
-    ['reports nothing if EndpointSlices are forbidden', { slices: () => denied }, []],
+    [
+      'reports an empty EndpointSlice',
+      { slices: () => knownList(endpointSlice('acme', 'hook', [])) },
+      ['service-not-ready'],
+    ],
+    [
+      'reports that no endpoint is ready',
+      { slices: () => knownList(endpointSlice('acme', 'hook', [false, false])) },
+      ['service-not-ready'],
+    ],
+    [
+      'accepts one ready endpoint out of two',
+      { slices: () => knownList(endpointSlice('acme', 'hook', [false, true])) },
+      [],
+    ],
+    ['reports a forbidden Service as unchecked', { services: () => deniedList }, ['unchecked']],
+    ['reports nothing if EndpointSlices are forbidden', { slices: () => deniedList }, []],
     [
       'reports nothing while loading',
       { services: () => ({ state: 'loading' }) as const, slices: () => ({ state: 'loading' }) as const },
@@ -102,8 +117,8 @@ describe('Service', () => {
     [
       'accepts an ExternalName Service without endpoints',
       {
-        services: () => known(service('acme', 'hook', { type: 'ExternalName', externalName: 'x.test' })),
-        slices: () => known(),
+        services: () => knownList(service('acme', 'hook', { type: 'ExternalName', externalName: 'x.test' })),
+        slices: () => knownList(),
       },
       [],
     ],
@@ -112,9 +127,9 @@ describe('Service', () => {
   })
 
   it('reports a missing Service as high severity with Fail and medium with Ignore', () => {
-    const missing = { services: () => known() }
-    expect(inspectWebhook({}, missing)?.problems[0]).toMatchObject({ severity: 'high' })
-    expect(inspectWebhook({ failurePolicy: 'Ignore' }, missing)?.problems[0]).toMatchObject({
+    const noServices = { services: () => knownList() }
+    expect(inspectWebhook({}, noServices)?.problems[0]).toMatchObject({ severity: 'high' })
+    expect(inspectWebhook({ failurePolicy: 'Ignore' }, noServices)?.problems[0]).toMatchObject({
       severity: 'medium',
     })
   })
@@ -143,7 +158,7 @@ describe('CA bundle', () => {
     ],
     [
       'cannot be decoded',
-      { certificates: [], rejected: 1, failure: 'noCertificate' } as const,
+      { certificates: [], invalidCount: 1, failure: 'noCertificate' } as const,
       ['ca-bundle-unreadable'],
       'bad',
       'invalid',
@@ -169,31 +184,51 @@ describe('CA bundle', () => {
 })
 
 describe('webhook-deadlock', () => {
-  const down = { slices: () => known(slice('acme', 'hook', [false])) }
+  const noReadyEndpoints = { slices: () => knownList(endpointSlice('acme', 'hook', [false])) }
   it.each([
-    ['is reported if the webhook matches its own Pods and none is ready', {}, down, ['webhook-deadlock', 'service-not-ready']],
+    [
+      'is reported if the webhook matches its own Pods and none is ready',
+      {},
+      noReadyEndpoints,
+      ['webhook-deadlock', 'service-not-ready'],
+    ],
     ['is reported as a risk while a Pod is ready', {}, {}, ['blocks-own-namespace']],
-    ['is not reported with failurePolicy Ignore', { failurePolicy: 'Ignore' }, down, ['service-not-ready']],
-    ["is not reported if the webhook's namespace is excluded", shopOnly, down, ['service-not-ready']],
+    [
+      'is not reported with failurePolicy Ignore',
+      { failurePolicy: 'Ignore' },
+      noReadyEndpoints,
+      ['service-not-ready'],
+    ],
+    [
+      "is not reported if the webhook's namespace is excluded",
+      shopOnly,
+      noReadyEndpoints,
+      ['service-not-ready'],
+    ],
     [
       'is not reported if the rules do not match Pods',
       { rules: [{ operations: ['CREATE'], apiGroups: ['apps'], apiVersions: ['v1'], resources: ['*'] }] },
-      down,
+      noReadyEndpoints,
       ['service-not-ready'],
     ],
     [
       "is not reported if the webhook's Pods are excluded",
       { objectSelector: { matchExpressions: [{ key: 'app', operator: 'NotIn', values: ['hook'] }] } },
-      down,
+      noReadyEndpoints,
       ['service-not-ready'],
     ],
     [
       'is reported for wildcard rules',
       { rules: [{ operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*/*'] }] },
-      down,
+      noReadyEndpoints,
       ['webhook-deadlock', 'service-not-ready'],
     ],
-    ['is not reported if namespaces are unreadable', {}, { ...down, namespaces: denied }, ['service-not-ready']],
+    [
+      'is not reported if namespaces are unreadable',
+      {},
+      { ...noReadyEndpoints, namespaces: deniedList },
+      ['service-not-ready'],
+    ],
   ])('%s', (_name, entry, overrides, expected) => {
     const [result] = inventory([webhooks('Validating', 'v', { name: 'w', ...entry })], overrides).webhooks
     expect(problemIds(result)).toEqual(expected)
@@ -206,7 +241,11 @@ describe('webhook spec', () => {
     ['reports sideEffects Some', { sideEffects: 'Some' }, ['blocks-dry-run']],
     ['accepts sideEffects NoneOnDryRun', { sideEffects: 'NoneOnDryRun' }, []],
     ['reports a webhook without rules', { rules: [] }, ['no-rules']],
-    ['reports an unsupported AdmissionReview version', { admissionReviewVersions: ['v2'] }, ['review-versions']],
+    [
+      'reports an unsupported AdmissionReview version',
+      { admissionReviewVersions: ['v2'] },
+      ['review-versions'],
+    ],
     ['accepts AdmissionReview v1beta1', { admissionReviewVersions: ['v1beta1'] }, []],
     ['reports an empty clientConfig', { clientConfig: {} }, ['no-target']],
     [
@@ -283,17 +322,17 @@ describe('chained timeouts', () => {
   })
 
   it('are not summed over different resources', () => {
-    const other = {
+    const configMapRules = {
       rules: [{ operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'] }],
     }
-    expect(getChainLabels(hook('a'), hook('b'), hook('c', other))).toEqual(['', '', ''])
+    expect(getChainLabels(hook('a'), hook('b'), hook('c', configMapRules))).toEqual(['', '', ''])
   })
 
   it('include a wildcard webhook in every chain', () => {
-    const everything = {
+    const wildcardRules = {
       rules: [{ operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*'] }],
     }
-    expect(getChainLabels(hook('a'), hook('b'), hook('c', everything))).toEqual([
+    expect(getChainLabels(hook('a'), hook('b'), hook('c', wildcardRules))).toEqual([
       'up to 45 s',
       'up to 45 s',
       'up to 45 s',
@@ -327,7 +366,7 @@ it('counts positions by phase and keeps calling order', () => {
 
 it('distinguishes unreadable configurations from an empty list', () => {
   const { sources, webhooks: list } = inventory([], {
-    configurations: { mutating: denied, validating: known() },
+    configurations: { mutating: deniedList, validating: knownList() },
   })
   expect(list).toEqual([])
   expect(sources[0]).toMatchObject({ state: 'unreadable', error: { status: 403 } })

@@ -55,7 +55,7 @@ export interface WebhookEntry {
   readonly ruleSummary: string
   readonly scopeSummary: string
   /** The served resources that the rules' wildcards expand to. */
-  readonly covers: readonly string[]
+  readonly wildcardResources: readonly string[]
   readonly reach: Reach
   readonly bundle: CertificateBundle | null
   readonly bundleState: BundleState
@@ -69,7 +69,7 @@ export interface WebhookInventory {
   readonly sources: readonly SourceNote[]
   /** In calling order, mutating first. */
   readonly webhooks: readonly WebhookEntry[]
-  readonly configurations: number
+  readonly configurationCount: number
   /** Existing namespaces, sorted. Null if they cannot be read. */
   readonly namespaces: readonly string[] | null
 }
@@ -98,14 +98,14 @@ export function* buildWebhookInventorySteps(snapshot: WebhookSnapshot): Steps<We
   yield
   const chains = findSlowChains(ordered, [...labels.values()])
   yield
-  const firstValidating = ordered.filter(item => item.phase === 'mutating').length
+  const mutatingCount = ordered.filter(item => item.phase === 'mutating').length
   // Webhooks in the same chain share one finding.
   const chainFindings = new Map(
     [...new Set(chains.values())].map(chain => [chain, createSlowChainFinding(chain)]),
   )
   const webhooks = yield* mapSteps(ordered, (webhook, index) => {
     const chain = chains.get(webhook)
-    const position = webhook.phase === 'mutating' ? index + 1 : index + 1 - firstValidating
+    const position = webhook.phase === 'mutating' ? index + 1 : index + 1 - mutatingCount
     return createWebhookEntry(
       webhook,
       position,
@@ -122,7 +122,7 @@ export function* buildWebhookInventorySteps(snapshot: WebhookSnapshot): Steps<We
       toSourceNote('Namespace', snapshot.namespaces),
     ],
     webhooks,
-    configurations: configurations.length,
+    configurationCount: configurations.length,
     namespaces: cluster.namespaces?.map(item => item.name).sort() ?? null,
   }
 }
@@ -158,7 +158,7 @@ function createWebhookEntry(
     position,
     ruleSummary: describeRules(webhook.rules) || 'nothing (no rules)',
     scopeSummary: describeScope(webhook, reach, deadlock),
-    covers: expandWildcards(webhook.rules, snapshot.served),
+    wildcardResources: expandWildcards(webhook.rules, snapshot.served),
     reach,
     bundle,
     bundleState: getBundleState(bundle, snapshot.now),
@@ -191,7 +191,7 @@ function refOf(webhook: Webhook): ObjectRef {
 
 function describeScope(webhook: Webhook, reach: Reach, deadlock: EntryFinding | null): string {
   const { rules, namespaceSelector, objectSelector } = webhook
-  const isEverywhere = reach.namespacedKinds && [namespaceSelector, objectSelector].every(isEmptySelector)
+  const isEverywhere = reach.hasNamespacedKinds && [namespaceSelector, objectSelector].every(isEmptySelector)
   const scopeText =
     deadlock !== null && isEverywhere ? 'all namespaces, including its own' : reach.scopeSummary
   const isNamespacedOnly = rules.length > 0 && rules.every(({ scope }) => scope === 'Namespaced')

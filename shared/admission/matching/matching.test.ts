@@ -43,54 +43,54 @@ const deployment = {
   resource: { group: 'apps', version: 'v1', resource: 'deployments' },
   kind: { group: 'apps', version: 'v1', kind: 'Deployment' },
 }
-const scale = {
+const scaleRequest = {
   ...deployment,
   subresource: 'scale',
   kind: { group: 'autoscaling', version: 'v1', kind: 'Scale' },
 }
-const status = { ...deployment, subresource: 'status' }
-const namespaces = {
+const statusRequest = { ...deployment, subresource: 'status' }
+const namespaceRequest = {
   resource: { group: '', version: 'v1', resource: 'namespaces' },
   kind: { group: '', version: 'v1', kind: 'Namespace' },
   namespace: 'new',
   name: 'new',
 }
-const apps = (...resources: readonly string[]): object => ({
+const appsRules = (...resources: readonly string[]): object => ({
   rules: [rule({ apiGroups: ['apps'], resources })],
 })
 
 describe('rules', () => {
   it.each([
-    ['* matches a main resource', apps('*'), deployment, 'matched'],
-    ['* does not match subresources', apps('*'), scale, 'notMatched'],
-    ['x/* matches the main resource', apps('deployments/*'), deployment, 'matched'],
-    ['x/* matches subresources', apps('deployments/*'), scale, 'matched'],
-    ['*/x matches that subresource of any resource', apps('*/scale'), scale, 'matched'],
-    ['*/x does not match other subresources', apps('*/scale'), status, 'notMatched'],
-    ['*/* matches everything', apps('*/*'), scale, 'matched'],
-    ['a plain name does not match subresources', apps('deployments'), status, 'notMatched'],
+    ['* matches a main resource', appsRules('*'), deployment, 'matched'],
+    ['* does not match subresources', appsRules('*'), scaleRequest, 'notMatched'],
+    ['x/* matches the main resource', appsRules('deployments/*'), deployment, 'matched'],
+    ['x/* matches subresources', appsRules('deployments/*'), scaleRequest, 'matched'],
+    ['*/x matches that subresource of any resource', appsRules('*/scale'), scaleRequest, 'matched'],
+    ['*/x does not match other subresources', appsRules('*/scale'), statusRequest, 'notMatched'],
+    ['*/* matches everything', appsRules('*/*'), scaleRequest, 'matched'],
+    ['a plain name does not match subresources', appsRules('deployments'), statusRequest, 'notMatched'],
     [
       'scope Namespaced does not match a Namespace',
       { rules: [rule({ resources: ['*'], scope: 'Namespaced' })] },
-      namespaces,
+      namespaceRequest,
       'notMatched',
     ],
     [
       'scope Cluster matches a Namespace',
       { rules: [rule({ resources: ['*'], scope: 'Cluster' })] },
-      namespaces,
+      namespaceRequest,
       'matched',
     ],
     [
       'scope Cluster matches namespaces/finalize',
       { rules: [rule({ resources: ['*/*'], scope: 'Cluster' })] },
-      { ...namespaces, subresource: 'finalize' },
+      { ...namespaceRequest, subresource: 'finalize' },
       'matched',
     ],
     [
       'apiGroups matches the resource group, not the kind group',
       { rules: [rule({ apiGroups: ['autoscaling'], resources: ['*/*'] })] },
-      scale,
+      scaleRequest,
       'notMatched',
     ],
     [
@@ -104,7 +104,7 @@ describe('rules', () => {
   })
 
   it.each([
-    [apps('pods'), {}, 'notMatched rules[0].apiGroups (apps) does not include group "".'],
+    [appsRules('pods'), {}, 'notMatched rules[0].apiGroups (apps) does not include group "".'],
     [
       { rules: [rule({ resources: ['secrets'] })] },
       {},
@@ -197,8 +197,8 @@ describe('equivalent versions', () => {
   })
 
   it('are unknown while the CRD is loading', () => {
-    const known = { CustomResourceDefinition: { state: 'loading' } } as const
-    expect(describeMatch(thingRule, thing, { lists: known })).toBe(
+    const lists = { CustomResourceDefinition: { state: 'loading' } } as const
+    expect(describeMatch(thingRule, thing, { lists })).toBe(
       'unknown Cannot evaluate rules: CRD things.example.com is still loading, so its equivalent versions are unknown.',
     )
   })
@@ -209,8 +209,8 @@ describe('equivalent versions', () => {
       resourceInfo('apps/v2', 'deployments', 'Deployment', { subresources: [['scale', 'Scale']] }),
     ]
     const hook = { rules: [rule({ apiGroups: ['apps'], apiVersions: ['v2'], resources: ['*/*'] })] }
-    expect(match(hook, status, { served }).type).toBe('notMatched')
-    expect(match(hook, scale, { served })).toMatchObject({
+    expect(match(hook, statusRequest, { served }).type).toBe('notMatched')
+    expect(match(hook, scaleRequest, { served })).toMatchObject({
       kind: { group: 'autoscaling', version: 'v1', kind: 'Scale' },
     })
   })
@@ -237,13 +237,13 @@ describe('namespace selectors', () => {
     ],
     [
       'use the new labels for a Namespace write',
-      { ...namespaces, object: json({ metadata: { labels: { team: 'db' } } }) },
+      { ...namespaceRequest, object: json({ metadata: { labels: { team: 'db' } } }) },
       'matched',
     ],
     [
       'use the stored labels for a Namespace delete',
       {
-        ...namespaces,
+        ...namespaceRequest,
         operation: 'DELETE',
         namespace: 'shop',
         object: null,
@@ -253,7 +253,7 @@ describe('namespace selectors', () => {
     ],
     [
       'use the stored labels for a Namespace subresource',
-      { ...namespaces, operation: 'UPDATE', subresource: 'finalize', namespace: 'shop' },
+      { ...namespaceRequest, operation: 'UPDATE', subresource: 'finalize', namespace: 'shop' },
       'notMatched',
     ],
   ] as const)('%s', (_rule, request, expected) => {
@@ -269,14 +269,14 @@ describe('namespace selectors', () => {
   })
 
   it('fail an otherwise matching request with 404 if the namespace is missing', () => {
-    const missing = { namespace: 'missing' }
-    expect(match(teamSelector('web'), missing)).toMatchObject({
+    const missingNamespace = { namespace: 'missing' }
+    expect(match(teamSelector('web'), missingNamespace)).toMatchObject({
       type: 'error',
       status: { code: 404, reason: 'NotFound', message: 'namespaces "missing" not found' },
     })
-    expect(match({ ...teamSelector('web'), ...apps('*') }, missing).type).toBe('notMatched')
+    expect(match({ ...teamSelector('web'), ...appsRules('*') }, missingNamespace).type).toBe('notMatched')
     const objectSelector = { matchLabels: { app: 'y' } }
-    expect(match({ ...teamSelector('web'), objectSelector }, missing).type).toBe('notMatched')
+    expect(match({ ...teamSelector('web'), objectSelector }, missingNamespace).type).toBe('notMatched')
   })
 
   it('fail with 500 for an unknown operator', () => {
@@ -290,14 +290,14 @@ describe('namespace selectors', () => {
   })
 
   it('are unknown while the namespace is loading', () => {
-    const known = { Namespace: { state: 'loading' } } as const
-    expect(describeMatch(teamSelector('web'), {}, { lists: known })).toBe(
+    const lists = { Namespace: { state: 'loading' } } as const
+    expect(describeMatch(teamSelector('web'), {}, { lists })).toBe(
       'unknown Cannot evaluate namespaceSelector: namespace shop is still loading.',
     )
   })
 })
 
-const appX = { objectSelector: { matchLabels: { app: 'x' } } }
+const appSelector = { objectSelector: { matchLabels: { app: 'x' } } }
 const labeled = (labels: object) => json({ metadata: { labels } })
 
 describe('object selectors', () => {
@@ -308,14 +308,18 @@ describe('object selectors', () => {
       { operation: 'UPDATE', object: labeled({}), oldObject: labeled({ app: 'x' }) },
       'matched',
     ],
-    ['do not match if neither object has the label', { operation: 'UPDATE', object: labeled({}), oldObject: labeled({}) }, 'notMatched'],
+    [
+      'do not match if neither object has the label',
+      { operation: 'UPDATE', object: labeled({}), oldObject: labeled({}) },
+      'notMatched',
+    ],
     [
       'match the old object of a delete',
       { operation: 'DELETE', object: null, oldObject: labeled({ app: 'x' }) },
       'matched',
     ],
   ] as const)('%s', (_title, request, expected) => {
-    expect(match(appX, request).type).toBe(expected)
+    expect(match(appSelector, request).type).toBe(expected)
   })
 
   it('never match CONNECT, even with NotIn', () => {
@@ -327,14 +331,14 @@ describe('object selectors', () => {
   })
 
   it('are unknown without an object', () => {
-    expect(describeMatch(appX, { isObjectKnown: false })).toBe(
+    expect(describeMatch(appSelector, { isObjectKnown: false })).toBe(
       'unknown The result of objectSelector depends on the object’s labels.',
     )
     expect(match({}, { isObjectKnown: false }).type).toBe('matched')
   })
 
   it('mark the result as content-dependent', () => {
-    expect(match(appX)).toMatchObject({ dependsOnContent: true })
+    expect(match(appSelector)).toMatchObject({ dependsOnContent: true })
     expect(match({})).toMatchObject({ dependsOnContent: false })
   })
 })

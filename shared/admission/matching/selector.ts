@@ -48,19 +48,19 @@ export function matchNamespaceSelector(
   if (error !== null) return error
   if (isEmptySelector(selector)) return matched
   if (isNamespaceWrite(request)) return matchNewNamespace(selector, request)
-  const found = findNamespace(namespace, cluster)
-  switch (found.type) {
+  const lookup = findNamespace(namespace, cluster)
+  switch (lookup.type) {
     case 'missing':
       return {
         type: 'error',
-        status: found.status,
+        status: lookup.status,
         field,
         reason: `Cannot evaluate ${field}: namespace ${namespace} does not exist.`,
       }
     case 'unknown':
-      return { type: 'unknown', field, reason: `Cannot evaluate ${field}: ${found.reason}.` }
+      return { type: 'unknown', field, reason: `Cannot evaluate ${field}: ${lookup.reason}.` }
     default:
-      return evaluateSelector(selector, identityOf(found.namespace).labels, {
+      return evaluateSelector(selector, identityOf(lookup.namespace).labels, {
         field,
         subject: `namespace ${namespace}`,
         dependsOnContent: false,

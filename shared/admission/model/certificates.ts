@@ -17,7 +17,7 @@ export interface Certificate {
 export interface CertificateBundle {
   readonly certificates: readonly Certificate[]
   /** The number of PEM blocks in the caBundle that are not valid certificates. */
-  readonly rejected: number
+  readonly invalidCount: number
   /** Empty if at least one certificate was decoded. */
   readonly failure: '' | 'notBase64' | 'notPem' | 'noCertificate'
 }

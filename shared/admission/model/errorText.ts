@@ -10,7 +10,7 @@ export interface CompactText {
 }
 
 /** A terminal color code, an escape sequence with any number of backslashes, or one character. */
-const tokens = /\x1b\[[\d;]{0,32}m|\\+(?:u[\da-fA-F]{4}|[nrt])?|[\s\S]/g
+const tokenPattern = /\x1b\[[\d;]{0,32}m|\\+(?:u[\da-fA-F]{4}|[nrt])?|[\s\S]/g
 
 /** The character that a token represents. Empty for a color code or a backslash. */
 function decode(token: string): string {
@@ -32,7 +32,7 @@ function decode(token: string): string {
 export function compactText(original: string): CompactText {
   const characters: string[] = []
   const offsets: number[] = []
-  for (const { 0: token, index } of original.matchAll(tokens)) {
+  for (const { 0: token, index } of original.matchAll(tokenPattern)) {
     const character = decode(token)
     if (character.trim() === '' || (character === "'" && characters.at(-1) === "'")) continue
     characters.push(character)
@@ -43,15 +43,15 @@ export function compactText(original: string): CompactText {
 
 /** The text without escapes, on one line. */
 export function readableText(original: string): string {
-  return original.replace(tokens, decode).replace(/\s+/g, ' ').trim()
+  return original.replace(tokenPattern, decode).replace(/\s+/g, ' ').trim()
 }
 
-const errorWords = /^(errors?|failed|forbidden|denied|invalid|unable|cannot|refused|exceeded)[:,.]?$/i
+const errorWordPattern = /^(errors?|failed|forbidden|denied|invalid|unable|cannot|refused|exceeded)[:,.]?$/i
 
 /** Whether the text reads like an error message, not like a name, a selector or a command. */
 export function looksLikeError(text: string): boolean {
   if (text.length > maxErrorLength) return true
   const words = text.trim().split(/\s+/)
   if (words.length < 3) return words.length === 2 && /^error:$/i.test(words[0] ?? '')
-  return words.some(word => errorWords.test(word) || word.endsWith(':') || word.includes('"'))
+  return words.some(word => errorWordPattern.test(word) || word.endsWith(':') || word.includes('"'))
 }

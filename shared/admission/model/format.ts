@@ -39,23 +39,23 @@ function truncateList(resources: readonly string[]): string {
 
 function describeOperations(list: readonly string[]): string {
   if (list.includes('*') || operations.every(operation => list.includes(operation))) return anyOperation
-  const known = operations.filter(operation => list.includes(operation)) as readonly string[]
-  const others = list.filter(operation => !known.includes(operation))
-  return [...known.map(operation => operation.toLowerCase()), ...others].join(', ')
+  const standardOps = operations.filter(operation => list.includes(operation)) as readonly string[]
+  const otherOps = list.filter(operation => !standardOps.includes(operation))
+  return [...standardOps.map(operation => operation.toLowerCase()), ...otherOps].join(', ')
 }
 
 function getResourceLabels(rule: Rule): readonly string[] {
-  const everyGroup = rule.apiGroups.includes('*')
+  const isAnyGroup = rule.apiGroups.includes('*')
   const [first = '', ...others] = rule.apiGroups
   const groups = `${first || 'the core group'}${others.length > 0 ? ` +${others.length}` : ''}`
   return rule.resources.map(resource => {
     const names = rule.resourceNames.length > 0 ? ` named ${rule.resourceNames.join(', ')}` : ''
-    if (resource === '*/*') return everyGroup ? `${everything}${names}` : `everything in ${groups}${names}`
+    if (resource === '*/*') return isAnyGroup ? `${everything}${names}` : `everything in ${groups}${names}`
     if (resource === '*') {
-      return everyGroup ? `all resources (no subresources)${names}` : `all resources in ${groups}${names}`
+      return isAnyGroup ? `all resources (no subresources)${names}` : `all resources in ${groups}${names}`
     }
     if (resource.startsWith('*/'))
-      return `${resource.slice(2)} of ${everyGroup ? 'everything' : groups}${names}`
+      return `${resource.slice(2)} of ${isAnyGroup ? 'everything' : groups}${names}`
     if (resource.endsWith('/*')) return `${resource.slice(0, -2)} with subresources${names}`
     return `${resource}${names}`
   })
@@ -77,7 +77,10 @@ export interface MatrixRow {
  * Builds a table of resources by operation, merging duplicate resources.
  * @param excluded Operations that never match, such as DELETE for mutating policies.
  */
-export function ruleMatrix(rules: readonly Rule[], excluded: readonly string[] = []): readonly MatrixRow[] {
+export function buildRuleMatrix(
+  rules: readonly Rule[],
+  excluded: readonly string[] = [],
+): readonly MatrixRow[] {
   const rows = new Map<string, MatrixRow>()
   for (const rule of rules) {
     const matches = operations.map(

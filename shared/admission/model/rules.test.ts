@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { describeResources, describeRules, ruleMatrix } from './format.ts'
+import { buildRuleMatrix, describeResources, describeRules } from './format.ts'
 import { describePattern, expandRule, type Rule, readRules, resourceMatches, ruleMatches } from './rules.ts'
 
 const rule = (resources: string[], overrides: Partial<Rule> = {}): Rule => ({
@@ -57,7 +57,12 @@ describe('rule matching', () => {
     ['matches any operation with *', rule(['pods'], { operations: ['*'] }), { operation: 'CONNECT' }, true],
     ['does not match another group', rule(['pods'], { apiGroups: ['apps'] }), {}, false],
     ['does not match another version', rule(['pods'], { apiVersions: ['v2'] }), {}, false],
-    ['matches any version if the request has none', rule(['pods'], { apiVersions: ['v2'] }), { version: '' }, true],
+    [
+      'matches any version if the request has none',
+      rule(['pods'], { apiVersions: ['v2'] }),
+      { version: '' },
+      true,
+    ],
     ['does not expand globs in groups', rule(['pods'], { apiGroups: ['*.io'] }), { group: 'x.io' }, false],
     ['matches a Pod with scope Namespaced', rule(['*'], { scope: 'Namespaced' }), {}, true],
     ['does not match a Pod with scope Cluster', rule(['*'], { scope: 'Cluster' }), {}, false],
@@ -67,7 +72,12 @@ describe('rule matching', () => {
       { resource: 'namespaces' },
       false,
     ],
-    ['matches a Namespace with scope Cluster', rule(['*'], { scope: 'Cluster' }), { resource: 'namespaces' }, true],
+    [
+      'matches a Namespace with scope Cluster',
+      rule(['*'], { scope: 'Cluster' }),
+      { resource: 'namespaces' },
+      true,
+    ],
     ['does not match with an unknown scope', rule(['*'], { scope: 'scopeValue' }), {}, false],
   ])('%s', (_name, testRule, overrides, matches) => {
     expect(ruleMatches(testRule, { ...request, ...overrides })).toBe(matches)
@@ -75,12 +85,12 @@ describe('rule matching', () => {
 })
 
 describe('describeRules', () => {
-  const all = { operations: ['*'], apiGroups: ['*'] }
+  const wildcards = { operations: ['*'], apiGroups: ['*'] }
   it.each([
     [[rule(['pods'], { operations: ['UPDATE', 'CREATE'] })], 'create, update pods'],
-    [[rule(['*/*'], all)], 'everything'],
+    [[rule(['*/*'], wildcards)], 'everything'],
     [[rule(['*/*'], { apiGroups: ['*'] })], 'create everything'],
-    [[rule(['*'], all)], 'any operation on all resources (no subresources)'],
+    [[rule(['*'], wildcards)], 'any operation on all resources (no subresources)'],
     [
       [rule(['*/*'], { apiGroups: ['cert-manager.io', 'acme.cert-manager.io'] })],
       'create everything in cert-manager.io +1',
@@ -105,7 +115,7 @@ describe('describeRules', () => {
 })
 
 it('merges duplicate resources in the rule matrix', () => {
-  const matrix = ruleMatrix([rule(['pods', 'pods/exec']), rule(['pods'], { operations: ['DELETE'] })])
+  const matrix = buildRuleMatrix([rule(['pods', 'pods/exec']), rule(['pods'], { operations: ['DELETE'] })])
   expect(matrix.map(({ resource, matches }) => [resource, matches])).toEqual([
     ['pods', [true, false, true, false]],
     ['pods/exec', [true, false, false, false]],
@@ -113,12 +123,12 @@ it('merges duplicate resources in the rule matrix', () => {
 })
 
 it('omits excluded operations from the rule matrix', () => {
-  const [row] = ruleMatrix([rule(['pods'], { operations: ['*'] })], ['DELETE'])
+  const [row] = buildRuleMatrix([rule(['pods'], { operations: ['*'] })], ['DELETE'])
   expect(row?.matches).toEqual([true, true, false, true])
 })
 
 it('expands patterns to served resources', () => {
-  const served = (resource: string, ...subresources: string[]) => ({
+  const servedResource = (resource: string, ...subresources: string[]) => ({
     group: '',
     version: 'v1',
     resource,
@@ -131,7 +141,7 @@ it('expands patterns to served resources', () => {
     preferred: true,
     subresources: subresources.map(name => ({ name, kind: '', verbs: [] })),
   })
-  const resources = [served('pods', 'exec', 'status'), served('services', 'status')]
+  const resources = [servedResource('pods', 'exec', 'status'), servedResource('services', 'status')]
   expect(expandRule(rule(['pods/*']), resources)).toEqual(['pods', 'pods/exec', 'pods/status'])
   expect(expandRule(rule(['*']), resources)).toEqual(['pods', 'services'])
   expect(expandRule(rule(['*/status']), resources)).toEqual(['pods/status', 'services/status'])

@@ -13,7 +13,7 @@ import {
 const expression = (key: string, operator: string, ...values: string[]) => ({
   matchExpressions: [{ key, operator, values }],
 })
-const name = 'kubernetes.io/metadata.name'
+const nameLabel = 'kubernetes.io/metadata.name'
 
 describe('selector descriptions', () => {
   it.each([
@@ -22,23 +22,23 @@ describe('selector descriptions', () => {
     [{ matchLabels: {} }, 'all namespaces'],
     ['not an object', 'all namespaces'],
     [expression('team', 'In', 'shop', 'payments'), 'namespaces with team in (shop, payments)'],
-    [expression(name, 'NotIn', 'kube-system'), 'all namespaces except kube-system'],
-    [expression(name, 'In', 'a'), 'namespace a'],
-    [expression(name, 'In', 'a', 'b'), 'namespaces a, b'],
-    [{ matchLabels: { [name]: 'a' } }, 'namespace a'],
+    [expression(nameLabel, 'NotIn', 'kube-system'), 'all namespaces except kube-system'],
+    [expression(nameLabel, 'In', 'a'), 'namespace a'],
+    [expression(nameLabel, 'In', 'a', 'b'), 'namespaces a, b'],
+    [{ matchLabels: { [nameLabel]: 'a' } }, 'namespace a'],
     [expression('tier', 'Exists'), 'namespaces with label tier'],
     [expression('skip', 'DoesNotExist'), 'namespaces without label skip'],
     [expression('team', 'NotIn', 'a', 'b'), 'namespaces without team in (a, b)'],
     [
       {
         matchExpressions: ['kube-system', 'kyverno'].flatMap(
-          namespace => expression(name, 'NotIn', namespace).matchExpressions,
+          namespace => expression(nameLabel, 'NotIn', namespace).matchExpressions,
         ),
       },
       'all namespaces except kube-system, kyverno',
     ],
     [
-      { matchLabels: { team: 'web' }, ...expression(name, 'NotIn', 'a') },
+      { matchLabels: { team: 'web' }, ...expression(nameLabel, 'NotIn', 'a') },
       'namespaces with team=web, except a',
     ],
     [
@@ -106,7 +106,7 @@ it.each([
     computeReach([{ namespaceSelector: selector, objectSelector: readSelector({}), rules: [] }], cluster),
   ).toMatchObject({
     namespaces: null,
-    everyNamespace: false,
+    isAllNamespaces: false,
     currentSummary: expect.stringContaining('invalid namespaceSelector'),
   })
 })

@@ -22,10 +22,10 @@ const maxCheckedKinds = 10
 /** Upstream: kube-controller-manager, validatingadmissionpolicystatus. */
 export function readTypeChecking(
   object: KubeObject,
-  hasStatus: boolean,
+  isValidating: boolean,
   rules: readonly Rule[],
 ): TypeChecking {
-  if (!hasStatus) {
+  if (!isValidating) {
     return { state: 'notChecked', reason: 'The API server type-checks only validating policies.' }
   }
   const status = fieldsOf(object.status)

@@ -27,16 +27,16 @@ const byWebhook = (name: string): Attribution => ({
   webhook: name,
 })
 
-const builtIn = (kind: string, name = ''): Attribution => ({ phase: 'builtIn', kind, name })
+const byPlugin = (kind: string, name = ''): Attribution => ({ phase: 'builtIn', kind, name })
 
-const validatingPolicy = (name: string, binding?: string): Attribution => ({
+const byValidatingPolicy = (name: string, binding?: string): Attribution => ({
   phase: 'validatingPolicy',
   kind: 'ValidatingAdmissionPolicy',
   name,
   ...(binding === undefined ? {} : { binding }),
 })
 
-const mutatingPolicy = (name: string, binding?: string): Attribution => ({
+const byMutatingPolicy = (name: string, binding?: string): Attribution => ({
   phase: 'mutatingPolicy',
   kind: 'MutatingAdmissionPolicy',
   name,
@@ -65,40 +65,40 @@ const denialPatterns: readonly MessagePattern[] = [
   [/^admission webhook "([^"]+)" /, ([name = '']) => byWebhook(name)],
   [
     /ValidatingAdmissionPolicy '([^']+)' with binding '([^']+)' denied request/,
-    ([policy = '', binding]) => validatingPolicy(policy, binding),
+    ([policy = '', binding]) => byValidatingPolicy(policy, binding),
   ],
-  [/ValidatingAdmissionPolicy '([^']+)' denied request/, ([policy = '']) => validatingPolicy(policy)],
+  [/ValidatingAdmissionPolicy '([^']+)' denied request/, ([policy = '']) => byValidatingPolicy(policy)],
   [
     /policy '([^']+)' with binding '([^']+)' denied request/,
-    ([policy = '', binding = '']) => mutatingPolicy(policy, binding),
+    ([policy = '', binding = '']) => byMutatingPolicy(policy, binding),
   ],
-  [/(?:exceeded|failed) quota: ([^,:\s]+)/, ([quota = '']) => builtIn('ResourceQuota', quota)],
-  [/status unknown for quota: ([^,:\s]+)/, ([quota = '']) => builtIn('ResourceQuota', quota)],
-  [/violates PodSecurity "/, () => builtIn('PodSecurity')],
+  [/(?:exceeded|failed) quota: ([^,:\s]+)/, ([quota = '']) => byPlugin('ResourceQuota', quota)],
+  [/status unknown for quota: ([^,:\s]+)/, ([quota = '']) => byPlugin('ResourceQuota', quota)],
+  [/violates PodSecurity "/, () => byPlugin('PodSecurity')],
   [
     /(?:minimum|maximum) [\w./-]{1,317}? usage per |max limit to request ratio per /,
-    () => builtIn('LimitRanger'),
+    () => byPlugin('LimitRanger'),
   ],
   [
     /error looking up service account |service account [^'"]{0,512}? is not allowed/,
-    () => builtIn('ServiceAccount'),
+    () => byPlugin('ServiceAccount'),
   ],
-  [/no PriorityClass with name|the integer value of priority/, () => builtIn('Priority')],
-  [/pod rejected: (?:RuntimeClass|Pod's Overhead|conflict)/, () => builtIn('RuntimeClass')],
-  [/because it is being terminated|this namespace may not be deleted/, () => builtIn('NamespaceLifecycle')],
-  [/^namespaces "[^"]+" not found$/, () => builtIn('NamespaceLifecycle')],
+  [/no PriorityClass with name|the integer value of priority/, () => byPlugin('Priority')],
+  [/pod rejected: (?:RuntimeClass|Pod's Overhead|conflict)/, () => byPlugin('RuntimeClass')],
+  [/because it is being terminated|this namespace may not be deleted/, () => byPlugin('NamespaceLifecycle')],
+  [/^namespaces "[^"]+" not found$/, () => byPlugin('NamespaceLifecycle')],
 ]
 
 /** Patterns for pasted errors: all denials, plus a mutating policy's configuration error. */
 export const pastedPatterns: readonly MessagePattern[] = [
   ...denialPatterns,
-  [/policy "([^"]+)" denied request/, ([policy = '']) => mutatingPolicy(policy)],
+  [/policy "([^"]+)" denied request/, ([policy = '']) => byMutatingPolicy(policy)],
 ]
 
 /** The kind of an attribution whose policy or constraint belongs to Kyverno or Gatekeeper. */
 export const engineRuleKind = 'PolicyEngineRule'
 
-const engineRule = ([name = '']: readonly string[]): Attribution => ({
+const byEngineRule = ([name = '']: readonly string[]): Attribution => ({
   phase: 'validatingPolicy',
   kind: engineRuleKind,
   name,
@@ -106,17 +106,17 @@ const engineRule = ([name = '']: readonly string[]): Attribution => ({
 
 /** The warnings of Gatekeeper and Kyverno, as kubectl prints them. */
 export const engineWarningPatterns: readonly MessagePattern[] = [
-  [/Warning: \[([a-z\d][a-z\d.-]{0,252})\]/, engineRule],
-  [/Warning: Policy ([a-z\d][a-z\d.-]{0,252}?) (?:failed|error):/, engineRule],
-  [/Warning: policy ([a-z\d][a-z\d-]{0,252})\.[^:]{1,320}:/, engineRule],
+  [/Warning: \[([a-z\d][a-z\d.-]{0,252})\]/, byEngineRule],
+  [/Warning: Policy ([a-z\d][a-z\d.-]{0,252}?) (?:failed|error):/, byEngineRule],
+  [/Warning: policy ([a-z\d][a-z\d-]{0,252})\.[^:]{1,320}:/, byEngineRule],
 ]
 
 export const warningPatterns: readonly MessagePattern[] = [
   [
     /^Validation failed for ValidatingAdmissionPolicy '([^']+)' with binding '([^']+)':/,
-    ([policy = '', binding]) => validatingPolicy(policy, binding),
+    ([policy = '', binding]) => byValidatingPolicy(policy, binding),
   ],
-  [/^would violate PodSecurity "/, () => builtIn('PodSecurity')],
+  [/^would violate PodSecurity "/, () => byPlugin('PodSecurity')],
 ]
 
 function firstMatch(patterns: readonly MessagePattern[], message: string): Attribution | null {
@@ -131,7 +131,7 @@ function firstMatch(patterns: readonly MessagePattern[], message: string): Attri
 export function attributeDenial(message: string, code: number): Attribution | null {
   const attribution = firstMatch(denialPatterns, message)
   if (attribution !== null) return attribution
-  if (code === 500 && message.includes('conversion webhook for ')) return builtIn('ConversionWebhook')
+  if (code === 500 && message.includes('conversion webhook for ')) return byPlugin('ConversionWebhook')
   // Remaining errors with these codes come from object validation.
   const isValidationError =
     code === 422 || (code === 400 && /strict decoding|cannot be handled as|cannot unmarshal/.test(message))

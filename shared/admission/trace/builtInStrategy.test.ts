@@ -38,7 +38,8 @@ function prepare(
   const kind = cluster.served.resources.find(candidate => candidate.resource === resource)?.kind ?? ''
   const withTypeMeta = (body: object): JsonObject => json({ apiVersion, kind, ...body })
   const request = createRequest({
-    resource: { group, version, resource }, kind: { group, version, kind },
+    resource: { group, version, resource },
+    kind: { group, version, kind },
     object: withTypeMeta(object),
     ...overrides,
     ...(overrides.oldObject == null
@@ -99,7 +100,9 @@ describe('create', () => {
 describe('update', () => {
   it('keeps the stored status, even if it is absent', () => {
     expect(prepare('apps/v1', 'deployments', submitted, { oldObject })).toMatchObject({
-      spec: submitted.spec, status: old.status, metadata: submitted.metadata,
+      spec: submitted.spec,
+      status: old.status,
+      metadata: submitted.metadata,
     })
     const withoutStatus = json({ spec: {} })
     expect(prepare('apps/v1', 'daemonsets', submitted, { oldObject: withoutStatus })).not.toHaveProperty(
@@ -140,8 +143,8 @@ describe('update', () => {
       metadata: { annotations: { team: 'shop', [annotation]: expect.stringContaining('AbleToScale') } },
       status: { currentReplicas: 1 },
     })
-    const fresh = createHpa({ [annotation]: conditions }, { currentReplicas: 5, desiredReplicas: 5 })
-    const created = prepare('autoscaling/v1', 'horizontalpodautoscalers', fresh)
+    const newHpa = createHpa({ [annotation]: conditions }, { currentReplicas: 5, desiredReplicas: 5 })
+    const created = prepare('autoscaling/v1', 'horizontalpodautoscalers', newHpa)
     expect(created.metadata).not.toHaveProperty(`annotations.${annotation}`)
     expect(created).toMatchObject({ status: { currentReplicas: 0, desiredReplicas: 0 } })
   })

@@ -50,19 +50,19 @@ function withNewStatus(object: JsonObject, { resource, kind }: TraceRequest): Js
     const qos = resource.resource === 'pods' ? { qosClass: qualityOfService(object) } : {}
     return { ...object, status: { phase, ...qos } }
   }
-  const fresh = transformAsV2(kind, [object], ([current = object], targetKind) =>
+  const resetObject = transformAsV2(kind, [object], ([current = object], targetKind) =>
     copyField('status', current, createEmptyObject(targetKind)),
   )
-  return kind.kind === 'CustomResourceDefinition' ? withStoredVersion(fresh) : fresh
+  return kind.kind === 'CustomResourceDefinition' ? withStoredVersion(resetObject) : resetObject
 }
 
 /** Initializes `status.storedVersions`. Source: apiextensions, customresourcedefinition/strategy.go. */
 function withStoredVersion(crd: JsonObject): JsonObject {
-  const stored = listOf(fieldsOf(crd.spec).versions)
+  const storedVersions = listOf(fieldsOf(crd.spec).versions)
     .map(fieldsOf)
     .filter(version => version.storage === true)
     .map(version => stringOf(version.name))
-  return { ...crd, status: { ...(fieldsOf(crd.status) as JsonObject), storedVersions: stored } }
+  return { ...crd, status: { ...(fieldsOf(crd.status) as JsonObject), storedVersions } }
 }
 
 /** An object with only default values. */

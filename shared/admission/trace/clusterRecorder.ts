@@ -16,13 +16,13 @@ export interface ClusterRecorder {
   /** Read errors, without duplicates. */
   readonly gaps: () => readonly AppErrorBody[]
   /** Maps each stale kind to the time it became stale, in milliseconds since the epoch. */
-  readonly stale: () => ReadonlyMap<string, number>
+  readonly staleKinds: () => ReadonlyMap<string, number>
 }
 
 export function createClusterRecorder(source: ClusterState): ClusterRecorder {
   const dependencies = new Map<string, Dependency>()
   const readErrors = new Map<string, AppErrorBody>()
-  const stale = new Map<string, number>()
+  const staleKinds = new Map<string, number>()
   const addDependency = (dependency: Dependency): void => {
     dependencies.set(JSON.stringify(dependency, mapReplacer), dependency)
   }
@@ -43,7 +43,10 @@ export function createClusterRecorder(source: ClusterState): ClusterRecorder {
       cache.push({ query, result })
       if (result.state === 'loading') addDependency({ type: 'objects', query })
       if (result.state === 'known' && result.staleSince !== null)
-        stale.set(query.kind, Math.min(result.staleSince, stale.get(query.kind) ?? result.staleSince))
+        staleKinds.set(
+          query.kind,
+          Math.min(result.staleSince, staleKinds.get(query.kind) ?? result.staleSince),
+        )
       const error = getListError(result)
       if (error !== null && !containsName(result, query.name)) addReadError(error)
       return result
@@ -64,7 +67,7 @@ export function createClusterRecorder(source: ClusterState): ClusterRecorder {
     cluster,
     dependencies: () => [...dependencies.values()],
     gaps: () => [...readErrors.values()],
-    stale: () => stale,
+    staleKinds: () => staleKinds,
   }
 }
 

@@ -18,7 +18,7 @@ const backend = [
 ]
 const service = { service: { namespace: 'ops', name: 'convert' } }
 
-function createV2(storageVersion: string, clientConfig: object) {
+function traceV2Create(storageVersion: string, clientConfig: object) {
   const schema = { openAPIV3Schema: { type: 'object' } }
   const crd = {
     apiVersion: 'apiextensions.k8s.io/v1',
@@ -48,12 +48,12 @@ it.each([
   ['a ready Service', service],
   ['a URL', { url: 'https://convert.example.com/' }],
 ])('is Unknown if the request needs a conversion webhook with %s', (_name, clientConfig) => {
-  expect(createV2('v1', clientConfig)).toMatchObject({
+  expect(traceV2Create('v1', clientConfig)).toMatchObject({
     verdict: 'unknown',
     steps: [{ name: 'things.example.com', outcome: 'called', certainty: 'unknown' }],
   })
 })
 
 it('allows the same request in the storage version', () => {
-  expect(createV2('v2', service)).toEqual({ verdict: 'allowed', steps: [] })
+  expect(traceV2Create('v2', service)).toEqual({ verdict: 'allowed', steps: [] })
 })

@@ -22,7 +22,7 @@ const messages = [
 
 const wrap = (text: string, width: number): string => text.replace(new RegExp(`.{${width}}`, 'g'), '$&\n')
 const goJson = (text: string): string => JSON.stringify({ message: text }).replaceAll('<', '\\u003c')
-const flux = (text: string): string => `Deployment/shop/web dry-run failed (Invalid): ${text}\n`
+const asFluxError = (text: string): string => `Deployment/shop/web dry-run failed (Invalid): ${text}\n`
 
 /** The Argo CD and Flux wrappers imitate those tools' formats. They are not recorded output. */
 const wrappers: Readonly<Record<string, (text: string) => string>> = {
@@ -33,7 +33,7 @@ const wrappers: Readonly<Record<string, (text: string) => string>> = {
   'JSON inside JSON': text => goJson(goJson(text)),
   'folded YAML': text => `message: '${text.replaceAll("'", "''").replaceAll(': ', ':\n    ')}'`,
   'imitated Argo CD': text => `one or more objects failed to apply, reason: ${text} (retried 5 times).`,
-  'imitated Flux': flux,
+  'imitated Flux': asFluxError,
 }
 
 const policyWith = (spec: object) => ({
@@ -101,7 +101,7 @@ describe('findDenials', () => {
   })
 
   it.each([
-    [flux(quotaDenial), 'shop'],
+    [asFluxError(quotaDenial), 'shop'],
     [`$ kubectl -n blog run a\n${quotaDenial}`, 'blog'],
     [`Name: "a", Namespace: "data"\nfor: "a.yaml": ${quotaDenial}`, 'data'],
     [quotaDenial, ''],
@@ -110,7 +110,7 @@ describe('findDenials', () => {
   })
 
   it('does not strip a prefix that similar errors share', () => {
-    const denials = findDenials(flux(quotaDenial) + flux(quotaDenial))
+    const denials = findDenials(asFluxError(quotaDenial) + asFluxError(quotaDenial))
     expect(denials.map(({ namespace }) => namespace)).toEqual(['shop', 'shop'])
     expect(findDenials(`${webhookDenial}\n[c1] a\n[c2] b`)[0]?.message).toBe('missing label [c1] a [c2] b')
   })

@@ -59,12 +59,12 @@ export function findDenials(original: string): readonly Denial[] {
   if (original.length > maxErrorLength) return []
   const rawDenials = parse(original)
   const stripped = withoutLinePrefix(original)
-  const unprefixed = stripped === original ? rawDenials : parse(stripped)
+  const strippedDenials = stripped === original ? rawDenials : parse(stripped)
   // If several errors start with the same text, it can be mistaken for a log prefix and stripped. Use
   // whichever version yields more information.
   const score = (denials: readonly Denial[]): number =>
     denials.length + denials.filter(denial => denial.namespace).length
-  return score(unprefixed) >= score(rawDenials) ? unprefixed : rawDenials
+  return score(strippedDenials) >= score(rawDenials) ? strippedDenials : rawDenials
 }
 
 /** Whether something is broken, as opposed to a rule that denies as intended. */
@@ -111,20 +111,20 @@ function findMatches(
   patterns: readonly MessagePattern[],
   isWarning: boolean,
 ): readonly Match[] {
-  return patterns.flatMap(([{ source }, attribution]) => {
+  return patterns.flatMap(([{ source }, toAttribution]) => {
     const unanchored = new RegExp(source.replace(/^\^|\$$| /g, ''), 'dg')
     return [...text.matchAll(unanchored)]
       .filter(match => match[0].length <= maxPhraseLength)
       .map(match => {
-        const whole = { start: match.index, end: match.index + match[0].length }
-        const names = (match.indices ?? [])
+        const phraseSpan = { start: match.index, end: match.index + match[0].length }
+        const nameSpans = (match.indices ?? [])
           .slice(1)
           .flatMap(range => (range ? [{ start: range[0], end: range[1] }] : []))
         return {
-          ...whole,
-          attribution: attribution(match.slice(1)),
+          ...phraseSpan,
+          attribution: toAttribution(match.slice(1)),
           isWarning,
-          spans: names.length ? names : [whole],
+          spans: nameSpans.length ? nameSpans : [phraseSpan],
         }
       })
   })

@@ -8,7 +8,11 @@ const web: JsonObject = {
 }
 
 it.each([
-  ['describes a changed field', { ...web, spec: { ...(web.spec as object), replicas: 3 } }, 'Changes spec.replicas.'],
+  [
+    'describes a changed field',
+    { ...web, spec: { ...(web.spec as object), replicas: 3 } },
+    'Changes spec.replicas.',
+  ],
   [
     'identifies list items by name',
     { ...web, spec: { replicas: 1, containers: [{ name: 'web', image: 'b' }, { name: 'proxy' }] } },

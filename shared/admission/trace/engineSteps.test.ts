@@ -45,11 +45,11 @@ test('reports the policy and field that caused a denial', () => {
 })
 
 test('keeps the response unknown unless every policy is loaded and evaluated', () => {
-  const passing = validatingPolicy('a', 'true')
-  expect(trace([webhook('/vpol/a'), passing]).verdict).toBe('allowed')
-  expect(trace([webhook('/vpol/a/missing'), passing]).verdict).toBe('unknown')
-  expect(trace([webhook('/validate/fail'), passing]).verdict).toBe('unknown')
-  expect(trace([webhook('/vpol/a'), passing], { ValidatingPolicy: forbidden }).verdict).toBe('unknown')
+  const passingPolicy = validatingPolicy('a', 'true')
+  expect(trace([webhook('/vpol/a'), passingPolicy]).verdict).toBe('allowed')
+  expect(trace([webhook('/vpol/a/missing'), passingPolicy]).verdict).toBe('unknown')
+  expect(trace([webhook('/validate/fail'), passingPolicy]).verdict).toBe('unknown')
+  expect(trace([webhook('/vpol/a'), passingPolicy], { ValidatingPolicy: forbidden }).verdict).toBe('unknown')
   const remote = trace([webhook('/vpol/a'), validatingPolicy('a', "http.Get('https://example.com').ok")])
   expect(remote.verdict).toBe('unknown')
   expect(webhookStep(remote)?.children?.[0]?.reason).toContain('dry run')

@@ -148,17 +148,19 @@ function explainUnknown(
 }
 
 function summarize(engine: string, children: readonly TraceStep[]): string {
-  const denying = children.filter(({ outcome }) => outcome === 'denied')
-  const names = denying.slice(0, 3).flatMap(({ origin }) => (origin ? formatOriginTitle(origin) : []))
-  const rest = denying.length > 3 ? ` and ${denying.length - 3} more` : ''
+  const denials = children.filter(({ outcome }) => outcome === 'denied')
+  const names = denials.slice(0, 3).flatMap(({ origin }) => (origin ? formatOriginTitle(origin) : []))
+  const rest = denials.length > 3 ? ` and ${denials.length - 3} more` : ''
   if (names.length > 0) return `${engine} denies the request: ${names.join(', ')}${rest}.`
-  const matching = children.filter(({ outcome }) => outcome !== 'notMatched' && outcome !== 'skipped').length
-  const unknown = children.filter(({ outcome }) => outcome === 'unknown').length
-  if (unknown > 0)
-    return `${engine} allows the request. Gatehouse did not evaluate ${pluralize(unknown, 'rule')} that cannot deny it.`
-  return matching === 0
+  const matchCount = children.filter(
+    ({ outcome }) => outcome !== 'notMatched' && outcome !== 'skipped',
+  ).length
+  const unknownCount = children.filter(({ outcome }) => outcome === 'unknown').length
+  if (unknownCount > 0)
+    return `${engine} allows the request. Gatehouse did not evaluate ${pluralize(unknownCount, 'rule')} that cannot deny it.`
+  return matchCount === 0
     ? `${engine} allows the request, because no rule applies.`
-    : `${engine} allows the request after checking ${pluralize(matching, 'rule')}.`
+    : `${engine} allows the request after checking ${pluralize(matchCount, 'rule')}.`
 }
 
 /** Replaces whole top-level fields. The engine's own patch is finer, but has the same result. */

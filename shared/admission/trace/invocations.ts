@@ -66,7 +66,7 @@ export function createPolicyStep(policy: Policy, binding: Binding | null, detail
  */
 export function matchPolicies(flavor: PolicyFlavor, run: Run): readonly PolicyMatchItem[] {
   const { kind } = policyStepLabels[flavor]
-  const read = (name: string): ObjectListState =>
+  const listObjects = (name: string): ObjectListState =>
     run.cluster.objects({
       group: 'admissionregistration.k8s.io',
       version: '',
@@ -74,11 +74,11 @@ export function matchPolicies(flavor: PolicyFlavor, run: Run): readonly PolicyMa
       namespace: '',
       name: '',
     })
-  const knownBindings = read(`${kind}Binding`)
-  const incompleteReason = explainMissingBindings(knownBindings)
-  const bindings = run.compiled.bindings(itemsOf(knownBindings))
+  const bindingList = listObjects(`${kind}Binding`)
+  const incompleteReason = explainMissingBindings(bindingList)
+  const bindings = run.compiled.bindings(itemsOf(bindingList))
   return run.compiled
-    .policies(itemsOf(read(kind)), run.cluster.minor)
+    .policies(itemsOf(listObjects(kind)), run.cluster.minor)
     .flatMap(policy => matchOnePolicy(policy, bindings.get(policy.policy.name) ?? [], incompleteReason, run))
 }
 

@@ -37,7 +37,7 @@ const addLabel = (name: string, value = "'1'"): string => patch('add', `/metadat
 const labelsOf = (result: ReturnType<typeof trace>) =>
   (result.objects.at(-1)?.metadata as { labels?: object } | undefined)?.labels
 const failingExpression = addLabel('b', 'string(object.metadata.annotations.missing)')
-const failure = (name = 'p'): string =>
+const failureMessage = (name = 'p'): string =>
   `policy '${name}' with binding '${name}-b' denied request: expression '${failingExpression}' resulted in error: no such key: annotations`
 
 describe('mutations', () => {
@@ -72,7 +72,7 @@ describe('mutations', () => {
     const ignored = trace([mutatingPolicy('p', '', { mutations, failurePolicy: 'Ignore' })])
     expect([ignored.verdict, labelsOf(ignored)]).toEqual(['allowed', { app: 'x', ok: '1' }])
     const denied = trace([mutatingPolicy('p', '', { mutations })])
-    expect(denied.status).toMatchObject({ code: 403, reason: 'Invalid', message: failure() })
+    expect(denied.status).toMatchObject({ code: 403, reason: 'Invalid', message: failureMessage() })
   })
 
   it('rejects a type name that does not match its field', () => {
@@ -177,7 +177,7 @@ describe('multiple policies', () => {
   it('runs all policies and reports the first failure', () => {
     const result = trace([mutatingPolicy('a', failingExpression), mutatingPolicy('b', addLabel('x'))])
     expect(outcomes(result.steps, 'mutatingPolicy')).toEqual(['a denied', 'b mutated'])
-    expect(result.status?.message).toBe(failure('a'))
+    expect(result.status?.message).toBe(failureMessage('a'))
   })
 
   it('skips webhooks after a policy denies the request', () => {

@@ -29,9 +29,9 @@ import type { ReinvocationState } from './reinvocation.ts'
 import type { Rejection, Run, StepDetails } from './run.ts'
 
 /** One pass through the mutating policies. Source: apiserver, policy/mutating/dispatcher.go. */
-export function runMutatingPolicies(run: Run, passes: ReinvocationState, round: 0 | 1): void {
+export function runMutatingPolicies(run: Run, reinvocation: ReinvocationState, round: 0 | 1): void {
   const items = matchPolicies('mutating', run)
-  const pass = new Pass(run, passes, round)
+  const pass = new MutationPass(run, reinvocation, round)
   for (const item of items) if (item.type === 'error') pass.reportConfigurationError(item.error)
   const invocations = items.flatMap(item => (item.type === 'invocation' ? [item.invocation] : []))
   if (round === 0) for (const item of items) if (item.type === 'step') pass.addStep(item.step)
@@ -53,7 +53,7 @@ type AcceptError =
 
 interface MutationSummary {
   readonly before: JsonObject
-  readonly view: VersionedObject
+  readonly versioned: VersionedObject
   readonly failures: readonly Failure[]
   readonly isCertain: boolean
 }
@@ -64,21 +64,21 @@ interface VersionedObject {
   isChanged: boolean
 }
 
-class Pass {
+class MutationPass {
   readonly #run: Run
   /** The object at the start of the pass. Every version is converted from it. */
   readonly #initialObject: JsonObject | null
   readonly #versions = new Map<string, VersionedObject>()
   /** The version used by the last policy that ran mutations. The API server keeps this one. */
   #lastVersion: VersionedObject | null = null
-  readonly #passes: ReinvocationState
+  readonly #reinvocation: ReinvocationState
   readonly #round: 0 | 1
   readonly #errors: Rejection[] = []
 
-  constructor(run: Run, passes: ReinvocationState, round: 0 | 1) {
+  constructor(run: Run, reinvocation: ReinvocationState, round: 0 | 1) {
     this.#run = run
     this.#initialObject = run.object
-    this.#passes = passes
+    this.#reinvocation = reinvocation
     this.#round = round
   }
 
@@ -129,7 +129,7 @@ class Pass {
   invoke(invocations: readonly Invocation[]): void {
     const run = this.#run
     if (invocations.length === 0) return
-    const { policies } = this.#passes
+    const { policies } = this.#reinvocation
     if (this.#round === 1 && policies.isChanged(run.object)) policies.markAllPending()
     const namespace = findRequestNamespace(run.request, run.cluster)
     for (const invocation of invocations) this.#invokeOne(invocation, namespace)
@@ -152,8 +152,8 @@ class Pass {
         'Mutating policies match different API versions of this kind. The API server keeps only the mutations made in the API version that was evaluated last.',
       )
     if (!last.isChanged) return
-    this.#passes.policies.markAllPending()
-    this.#passes.needsSecondPass = true
+    this.#reinvocation.policies.markAllPending()
+    this.#reinvocation.needsSecondPass = true
   }
 
   #toRequestVersion(object: JsonObject): JsonObject {
@@ -226,11 +226,11 @@ class Pass {
       return { ...outcome, reason, field: `spec.matchConditions[${index}].expression`, ...common }
     }
     const key = JSON.stringify([policy.name, binding.name, param.name])
-    if (this.#round === 1 && !this.#passes.policies.shouldReinvoke(key)) return null
+    if (this.#round === 1 && !this.#reinvocation.policies.shouldReinvoke(key)) return null
     if (conditions.type !== 'true') return { ...describeUnmetCondition(conditions), ...common }
-    const mutated = this.#mutate(invocation, versioned, { namespace, isCertain })
-    if (policy.reinvocationPolicy?.value === 'IfNeeded') this.#passes.policies.add(key)
-    return { ...mutated, ...common, expressions: [...common.expressions, ...(mutated.expressions ?? [])] }
+    const details = this.#mutate(invocation, versioned, { namespace, isCertain })
+    if (policy.reinvocationPolicy?.value === 'IfNeeded') this.#reinvocation.policies.add(key)
+    return { ...details, ...common, expressions: [...common.expressions, ...(details.expressions ?? [])] }
   }
 
   /** Applies mutations in order. A failed mutation does not stop the later ones. */
@@ -269,7 +269,7 @@ class Pass {
       return { outcome: 'denied', reason, field, status: error.status, expressions }
     }
     return {
-      ...this.#summarize(policy, binding.name, { before, view: versioned, failures, isCertain }),
+      ...this.#summarize(policy, binding.name, { before, versioned, failures, isCertain }),
       expressions,
     }
   }
@@ -301,14 +301,14 @@ class Pass {
   #summarize(
     policy: Policy,
     binding: string,
-    { before, view: versioned, failures, isCertain }: MutationSummary,
+    { before, versioned, failures, isCertain }: MutationSummary,
   ): StepDetails {
     const run = this.#run
     const isChanged = !isEqual(before, versioned.object)
     const change = isChanged ? { change: run.change(this.#toRequestVersion(versioned.object)) } : {}
     if (isChanged) {
-      this.#passes.policies.markAllPending()
-      this.#passes.needsSecondPass = true
+      this.#reinvocation.policies.markAllPending()
+      this.#reinvocation.needsSecondPass = true
     }
     const [first] = failures
     if (first === undefined)

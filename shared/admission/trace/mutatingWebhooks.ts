@@ -12,8 +12,8 @@ import { type CallSelection, WebhookInvocation } from './webhookInvocation.ts'
 import { createWebhookStep, listWebhooks, selectWebhook, webhookLabel } from './webhookSteps.ts'
 
 /** Calls the mutating webhooks in order. Source: apiserver, webhook/mutating/dispatcher.go. */
-export function runMutatingWebhooks(run: Run, passes: ReinvocationState, round: 0 | 1): void {
-  const { webhooks } = passes
+export function runMutatingWebhooks(run: Run, reinvocation: ReinvocationState, round: 0 | 1): void {
+  const { webhooks } = reinvocation
   if (round === 1 && run.ended === null && webhooks.isChanged(run.object)) webhooks.markAllPending()
   for (const [position, hook] of listWebhooks('mutating', run).entries()) {
     if (run.ended !== null && round === 1) break
@@ -25,7 +25,7 @@ export function runMutatingWebhooks(run: Run, passes: ReinvocationState, round: 
     invoke(new WebhookInvocation(hook, selection, { run, round, position }), run)
     if (run.object !== before) {
       webhooks.markAllPending()
-      passes.needsSecondPass = true
+      reinvocation.needsSecondPass = true
     }
     if (reinvocationPolicy?.value === 'IfNeeded') webhooks.add(key)
   }
@@ -63,15 +63,15 @@ function markUncertain(hook: CompiledWebhook, run: Run): void {
 
 function invoke(call: WebhookInvocation, run: Run): void {
   const { hook } = call
-  const allowed = call.call()
-  if (allowed !== null) {
-    const patch = decodePatch(allowed.response.patch ?? [])
-    if (typeof patch === 'string') call.fail(undecodablePatch + patch)
+  const reply = call.call()
+  if (reply !== null) {
+    const patch = decodePatch(reply.response.patch ?? [])
+    if (typeof patch === 'string') call.fail(decodeErrorPrefix + patch)
     else if (patch.length === 0) recordResult(call, null, run)
     else {
-      const patched = applyPatch(call, allowed.object, patch, run)
+      const patched = applyPatch(call, reply.object, patch, run)
       // A predicted patch may differ from the engine's real operations, so it is not annotated.
-      if (patched && !allowed.predicted) annotate(call, 'patch', { patch, patchType: 'JSONPatch' })
+      if (patched && !reply.predicted) annotate(call, 'patch', { patch, patchType: 'JSONPatch' })
       if (patched) recordResult(call, patched, run)
     }
   } else if (call.result?.type === 'unknown') {
@@ -84,7 +84,7 @@ function invoke(call: WebhookInvocation, run: Run): void {
   run.reject(call.rejections)
 }
 
-const undecodablePatch = 'received undecodable patch in webhook response: '
+const decodeErrorPrefix = 'received undecodable patch in webhook response: '
 
 /** Returns the patched object. Reports the reason and returns null if there is none. */
 function applyPatch(call: WebhookInvocation, object: JsonObject | null, patch: readonly unknown[], run: Run) {
@@ -99,7 +99,7 @@ function applyPatch(call: WebhookInvocation, object: JsonObject | null, patch: r
     )
   const result = applyJsonPatch(object, patch)
   if (result.type === 'undecodable') {
-    call.fail(undecodablePatch + result.message)
+    call.fail(decodeErrorPrefix + result.message)
     return null
   }
   if (result.type === 'failed')

@@ -36,7 +36,10 @@ const crd: KubeObject = {
       ['v1', {}],
       ['v2', { default: 4 }],
     ].map(([name, depth]) => ({
-      name, served: true, storage: name === 'v1', subresources: { status: {} },
+      name,
+      served: true,
+      storage: name === 'v1',
+      subresources: { status: {} },
       schema: { openAPIV3Schema: createSchema(depth as object) },
     })),
   },
@@ -44,8 +47,11 @@ const crd: KubeObject = {
 
 const thing = (fields: object = {}): NonNullable<TraceRequest['object']> =>
   json({
-    apiVersion: 'example.com/v1', kind: 'Thing',
-    metadata: { name: 'a', namespace: 'shop' }, spec: { size: 1 }, ...fields,
+    apiVersion: 'example.com/v1',
+    kind: 'Thing',
+    metadata: { name: 'a', namespace: 'shop' },
+    spec: { size: 1 },
+    ...fields,
   })
 const request: Partial<TraceRequest> = {
   resource: { group: 'example.com', version: 'v1', resource: 'things' },
@@ -74,17 +80,21 @@ function trace(
 }
 
 it('applies only the defaults of the webhook’s matched version after a patch', () => {
-  const patched = (path: string, op = 'add'): ClusterOptions => ({
+  const respondWithPatch = (path: string, op = 'add'): ClusterOptions => ({
     responses: {
-      'h0.m.example.com': { type: 'answered', allowed: true, patch: [{ op, path, value: { injected: '1' } }] },
+      'h0.m.example.com': {
+        type: 'answered',
+        allowed: true,
+        patch: [{ op, path, value: { injected: '1' } }],
+      },
     },
   })
   const hook = (version: string): KubeObject =>
     webhooks('Mutating', 'm', { rules: [ruleFor('example.com', version, 'things')] })
   const specOf = ({ objects }: Trace): unknown => objects.at(-1)?.spec
-  expect(specOf(trace([hook('v2')], {}, patched('/metadata/labels')))).toEqual({ size: 1, depth: 4 })
-  expect(specOf(trace([hook('v1')], {}, patched('/metadata/labels')))).toEqual({ size: 1 })
-  const result = trace([hook('v2')], {}, patched('/unknown'))
+  expect(specOf(trace([hook('v2')], {}, respondWithPatch('/metadata/labels')))).toEqual({ size: 1, depth: 4 })
+  expect(specOf(trace([hook('v1')], {}, respondWithPatch('/metadata/labels')))).toEqual({ size: 1 })
+  const result = trace([hook('v2')], {}, respondWithPatch('/unknown'))
   expect(result.objects.at(-1)).toMatchObject({ apiVersion: 'example.com/v1' })
   expect(result.objects.at(-1)).not.toHaveProperty('unknown')
 })
@@ -99,10 +109,14 @@ it('shows submitted labels to a status mutation but does not store them', () => 
       mutatingBinding('p'),
     ],
     {
-      operation: 'UPDATE', verb: 'patch', subresource: 'status', oldObject: thing(),
+      operation: 'UPDATE',
+      verb: 'patch',
+      subresource: 'status',
+      oldObject: thing(),
       object: thing({
         metadata: { name: 'a', namespace: 'shop', labels: { tier: 'db' } },
-        spec: { size: 9 }, status: {},
+        spec: { size: 9 },
+        status: {},
       }),
     },
   )
@@ -113,7 +127,9 @@ it('shows submitted labels to a status mutation but does not store them', () => 
 
 it('accepts a JSON patch but not an apply configuration for a Scale', () => {
   const scale: Partial<TraceRequest> = {
-    operation: 'UPDATE', verb: 'update', subresource: 'scale',
+    operation: 'UPDATE',
+    verb: 'update',
+    subresource: 'scale',
     resource: { group: 'apps', version: 'v1', resource: 'deployments' },
     kind: { group: 'autoscaling', version: 'v1', kind: 'Scale' },
     object: json({ apiVersion: 'autoscaling/v1', kind: 'Scale', spec: { replicas: 5 } }),

@@ -26,7 +26,7 @@ const deployment = json({
     template: { metadata: { labels: { app: 'a' } }, spec: { containers: [{ name: 'a', image: 'a:1' }] } },
   },
 })
-const onDeployments = [rule({ apiGroups: ['apps'], resources: ['deployments'] })]
+const deploymentRules = [rule({ apiGroups: ['apps'], resources: ['deployments'] })]
 const podPolicy = (expression: string): readonly KubeObject[] => [
   policy('pods', {
     matchConstraints: { resourceRules: [rule({ resources: ['pods'] })] },
@@ -34,7 +34,7 @@ const podPolicy = (expression: string): readonly KubeObject[] => [
   }),
   binding('pods'),
 ]
-const needsTeam = podPolicy("'team' in object.metadata.labels")
+const requireTeamPolicy = podPolicy("'team' in object.metadata.labels")
 
 function trace(objects: readonly KubeObject[], overrides: Partial<TraceRequest> = {}): Trace {
   const request = createRequest({
@@ -55,31 +55,37 @@ it('traces the Pod as the controller', () => {
   const isController =
     "request.userInfo.username == 'system:serviceaccount:kube-system:replicaset-controller'"
   expect(trace(podPolicy(isController)).pods?.verdict).toBe('allowed')
-  expect(trace(needsTeam)).toMatchObject({ verdict: 'allowed', pods: { verdict: 'denied' } })
+  expect(trace(requireTeamPolicy)).toMatchObject({ verdict: 'allowed', pods: { verdict: 'denied' } })
 })
 
 it('builds the Pod from the mutated template', () => {
   const patch = "[JSONPatch{op: 'add', path: '/spec/template/metadata/labels/team', value: 'a'}]"
-  const addsTeam = mutatingPolicy('team', patch, { matchConstraints: { resourceRules: onDeployments } })
-  expect(trace([...needsTeam, addsTeam, mutatingBinding('team')]).pods?.verdict).toBe('allowed')
+  const addTeamPolicy = mutatingPolicy('team', patch, {
+    matchConstraints: { resourceRules: deploymentRules },
+  })
+  expect(trace([...requireTeamPolicy, addTeamPolicy, mutatingBinding('team')]).pods?.verdict).toBe('allowed')
 })
 
 it('has no definite Pod verdict while a webhook may change a new template', () => {
-  const webhook = webhooks('Mutating', 'm', { rules: onDeployments })
+  const webhook = webhooks('Mutating', 'm', { rules: deploymentRules })
   expect(trace([webhook]).pods?.verdict).toBe('unknown')
-  const { verdict, pods } = trace([...needsTeam, webhook])
+  const { verdict, pods } = trace([...requireTeamPolicy, webhook])
   expect(pods && [formatPodHeadline('Deployment', verdict, pods), describePodCause(pods)]).toEqual([
     'The result for the Deployment is unknown, and its Pods may be denied',
     expect.stringMatching(/^Unless h0\.m\.example\.com changes the Pod: .*'pods'/),
   ])
   const stored = trace([]).objects.at(-1) ?? null
-  const update = trace([...needsTeam, webhook], { operation: 'UPDATE', object: stored, oldObject: stored })
+  const update = trace([...requireTeamPolicy, webhook], {
+    operation: 'UPDATE',
+    object: stored,
+    oldObject: stored,
+  })
   expect(update.pods?.verdict).toBe('denied')
 })
 
 it('does not trace a Pod for a denied workload, a deletion or a subresource', () => {
   const denyingPolicy = policy('deny-all', {
-    matchConstraints: { resourceRules: onDeployments },
+    matchConstraints: { resourceRules: deploymentRules },
     validations: [{ expression: 'false' }],
   })
   expect(trace([denyingPolicy, binding('deny-all')]).pods).toBeUndefined()

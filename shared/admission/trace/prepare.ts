@@ -15,7 +15,7 @@ export function prepareObject(run: Run): void {
   if (run.ended !== null || object === null || !request.isObjectKnown) return
   if (operation !== 'CREATE' && operation !== 'UPDATE') return
   const named = operation === 'CREATE' && subresource === '' ? withGeneratedName(object, run) : object
-  const prepared = prepare(named, run)
+  const prepared = applyStrategy(named, run)
   if (isEqual(object, prepared)) return
   const change = run.change(prepared)
   const reason = 'The API server sets system-managed fields before validation.'
@@ -27,10 +27,10 @@ export function checkMutatedMetadata(run: Run, before: JsonObject | null): void 
   const { request, object } = run
   if (run.ended !== null || object === null || before === null || object === before) return
   const common = { ...schemaStep, kind: request.kind.kind, field: 'metadata' }
-  const original = fieldsOf(before.metadata) as JsonObject
+  const oldMetadata = fieldsOf(before.metadata) as JsonObject
   const namespace = stringOf(fieldsOf(object.metadata).namespace)
-  const expected = stringOf(original.namespace)
-  if (expected !== '' && namespace !== '' && namespace !== expected) {
+  const oldNamespace = stringOf(oldMetadata.namespace)
+  if (oldNamespace !== '' && namespace !== '' && namespace !== oldNamespace) {
     const status = badRequest(
       'the namespace of the provided object does not match the namespace sent on the request',
     )
@@ -46,8 +46,8 @@ export function checkMutatedMetadata(run: Run, before: JsonObject | null): void 
       `.metadata.managedFields was in an invalid state after admission; this could be caused by an outdated mutating admission controller; please fix your requests: ${error}`,
     )
   const restored = {
-    ...(expected !== '' && namespace === '' ? { namespace: expected } : {}),
-    ...(error === null ? {} : { managedFields: original.managedFields ?? [] }),
+    ...(oldNamespace !== '' && namespace === '' ? { namespace: oldNamespace } : {}),
+    ...(error === null ? {} : { managedFields: oldMetadata.managedFields ?? [] }),
   }
   const fields = Object.keys(restored)
   if (fields.length === 0) return
@@ -77,7 +77,7 @@ export function storeObject(run: Run): void {
 
 const schemaStep = { phase: 'schema', name: '', round: 0, certainty: 'predicted' } as const
 
-function prepare(object: JsonObject, { request, cluster }: Run): JsonObject {
+function applyStrategy(object: JsonObject, { request, cluster }: Run): JsonObject {
   const kindInfo = resolveRequestKind(request, cluster)
   switch (kindInfo.type) {
     case 'custom':

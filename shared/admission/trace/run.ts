@@ -64,7 +64,7 @@ export class Run {
   #object: JsonObject | null
   #name: string
   /** Cached value of `request`. Reset when the object or name changes. */
-  #current: TraceRequest | null = null
+  #cachedRequest: TraceRequest | null = null
   #ended: Termination | null = null
   #isUncertain = false
   /** Set if an uncertain step may have denied the request. */
@@ -88,8 +88,8 @@ export class Run {
 
   /** The request, including mutations so far. */
   get request(): TraceRequest {
-    this.#current ??= { ...this.#request, name: this.#name, object: this.#object }
-    return this.#current
+    this.#cachedRequest ??= { ...this.#request, name: this.#name, object: this.#object }
+    return this.#cachedRequest
   }
 
   get object(): JsonObject | null {
@@ -132,7 +132,7 @@ export class Run {
   /** Records a changed object and returns the value for the step's `change` field. */
   change(object: JsonObject): { readonly before: number; readonly after: number } {
     this.#object = object
-    this.#current = null
+    this.#cachedRequest = null
     this.#objects.push(object)
     return { before: this.#objects.length - 2, after: this.#objects.length - 1 }
   }
@@ -180,7 +180,7 @@ export class Run {
   /** Sets the name that was generated from `generateName`. */
   rename(name: string): void {
     this.#name = name
-    this.#current = null
+    this.#cachedRequest = null
   }
 
   /** The reason shown for steps after a denial. */
@@ -189,7 +189,7 @@ export class Run {
   }
 
   finish(): Trace {
-    const stale = new Map([...this.#untrackedRecorder.stale(), ...this.#recorder.stale()])
+    const stale = new Map([...this.#untrackedRecorder.staleKinds(), ...this.#recorder.staleKinds()])
     if (stale.size > 0) this.assume(formatStaleWarning(stale))
     return {
       verdict: this.#verdict(),

@@ -80,7 +80,7 @@ describe('the verdict', () => {
   })
 })
 
-const namespaces = {
+const namespaceRequest = {
   resource: { group: '', version: 'v1', resource: 'namespaces' },
   kind: { group: '', version: 'v1', kind: 'Namespace' },
 }
@@ -88,7 +88,7 @@ const namespaces = {
 describe('between the mutating and the validating chain', () => {
   it('adds the finalizer and name label to a new Namespace', () => {
     const object = json({ apiVersion: 'v1', kind: 'Namespace', metadata: { generateName: 'gen-' } })
-    const result = trace([], { ...namespaces, name: '', namespace: '', object })
+    const result = trace([], { ...namespaceRequest, name: '', namespace: '', object })
     expect(result.objects.at(-1)).toMatchObject({
       metadata: { name: 'gen-xxxxx', labels: { 'kubernetes.io/metadata.name': 'gen-xxxxx' } },
       spec: { finalizers: ['kubernetes'] },
@@ -105,7 +105,7 @@ describe('between the mutating and the validating chain', () => {
       spec: { finalizers: ['kubernetes', 'x/y'] },
     })
     const object = json({ apiVersion: 'v1', kind: 'Namespace', metadata })
-    const result = trace([], { ...namespaces, operation: 'UPDATE', name: 'shop', object, oldObject })
+    const result = trace([], { ...namespaceRequest, operation: 'UPDATE', name: 'shop', object, oldObject })
     expect(result.objects.at(-1)).toMatchObject({ spec: { finalizers: ['kubernetes', 'x/y'] } })
   })
 
@@ -154,7 +154,9 @@ describe('kinds', () => {
     const result = trace([], {
       resource: { ...group, resource: 'validatingwebhookconfigurations' },
       kind: { ...group, kind: configuration.kind },
-      namespace: '', name: 'w', object: json(configuration),
+      namespace: '',
+      name: 'w',
+      object: json(configuration),
     })
     expect(result.status).toMatchObject({
       code: 422,
@@ -168,7 +170,9 @@ describe('kinds', () => {
     const scale = {
       resource: { group: 'example.com', version: 'v2', resource: 'things' },
       kind: { group: 'autoscaling', version: 'v1', kind: 'Scale' },
-      subresource: 'scale', operation: 'UPDATE', verb: 'update',
+      subresource: 'scale',
+      operation: 'UPDATE',
+      verb: 'update',
       object: json({
         apiVersion: 'autoscaling/v1',
         kind: 'Scale',

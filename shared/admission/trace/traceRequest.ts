@@ -81,12 +81,12 @@ function rejectDryRunConnect(run: Run): boolean {
 
 /** If a webhook or policy changes the object, the whole chain runs exactly once more. */
 function runMutatingChain(run: Run): void {
-  const passes = createReinvocationState()
+  const reinvocation = createReinvocationState()
   runPlugins(mutatingPlugins, run, 0, true)
-  runMutatingPolicies(run, passes, 0)
-  runMutatingWebhooks(run, passes, 0)
-  if (!passes.needsSecondPass || run.ended !== null) return
+  runMutatingPolicies(run, reinvocation, 0)
+  runMutatingWebhooks(run, reinvocation, 0)
+  if (!reinvocation.needsSecondPass || run.ended !== null) return
   runPlugins(mutatingPlugins, run, 1, true)
-  if (run.ended === null) runMutatingPolicies(run, passes, 1)
-  if (run.ended === null) runMutatingWebhooks(run, passes, 1)
+  if (run.ended === null) runMutatingPolicies(run, reinvocation, 1)
+  if (run.ended === null) runMutatingWebhooks(run, reinvocation, 1)
 }

@@ -26,10 +26,10 @@ const trace = (
 ): Trace => traceRequest(createRequest(), createClusterState({ objects: [shop, ...objects], lists }))
 
 describe('uncertain denials', () => {
-  const later = webhooks('Validating', 'later', {})
+  const laterWebhook = webhooks('Validating', 'later', {})
 
   it('still traces later steps', () => {
-    const result = trace([unknownMutator, denyingPolicy, binding('limits'), later])
+    const result = trace([unknownMutator, denyingPolicy, binding('limits'), laterWebhook])
     expect(findStep(result, 'limits')).toMatchObject({ outcome: 'denied', certainty: 'unknown' })
     expect(findStep(result, 'later')).toMatchObject({ outcome: 'called' })
     expect(result.steps.some(step => step.isNotReached === true)).toBe(false)
@@ -49,7 +49,7 @@ describe('uncertain denials', () => {
   })
 
   it('stops the request if the denial is certain', () => {
-    const result = trace([denyingPolicy, binding('limits'), later])
+    const result = trace([denyingPolicy, binding('limits'), laterWebhook])
     expect(findStep(result, 'later')).toMatchObject({ isNotReached: true })
     expect(result).toMatchObject({ verdict: 'denied', status: { code: 422 } })
   })

@@ -32,11 +32,11 @@ const validationSpec = (validation: object | string, spec: object = {}): object 
   ...spec,
 })
 
-const denied = (message: string): string =>
+const denialMessage = (message: string): string =>
   `configmaps "a" is forbidden: ValidatingAdmissionPolicy 'p' with binding 'p-b' denied request: ${message}`
 
 /** Traces one policy and binding. Returns the verdict, status code, and message or warnings. */
-function outcome(
+function tracePolicy(
   spec: object,
   bindingConfig: object = {},
   request: Partial<TraceRequest> = {},
@@ -53,7 +53,7 @@ describe('validation results', () => {
     expect(result.status).toMatchObject({
       code: 422,
       reason: 'Invalid',
-      message: denied('failed expression: size(object.data) > 1'),
+      message: denialMessage('failed expression: size(object.data) > 1'),
     })
     const [step] = result.steps.filter(item => item.phase === 'validatingPolicy')
     expect(step).toMatchObject({
@@ -76,10 +76,10 @@ describe('validation results', () => {
     ['RequestEntityTooLarge', 413],
     ['Invalid', 422],
   ])('reason %s has code %i', (reason, code) => {
-    expect(outcome(validationSpec({ expression: 'false', reason }))).toEqual([
+    expect(tracePolicy(validationSpec({ expression: 'false', reason }))).toEqual([
       'denied',
       code,
-      denied('failed expression: false'),
+      denialMessage('failed expression: false'),
     ])
   })
 
@@ -92,17 +92,21 @@ describe('validation results', () => {
     [`'${'x'.repeat(5121)}'`, 'm'],
     ["string(authorizer.path('/x').check('get').allowed())", 'm'],
   ])('uses messageExpression only if it yields a valid message (case %#)', (messageExpression, message) => {
-    expect(outcome(validationSpec({ expression: 'false', message: ' m ', messageExpression }))[2]).toBe(
-      denied(message),
+    expect(tracePolicy(validationSpec({ expression: 'false', message: ' m ', messageExpression }))[2]).toBe(
+      denialMessage(message),
     )
   })
 
   it('falls back to the static message if a message variable uses the authorizer', () => {
     const spec = {
       variables: [{ name: 'isAllowed', expression: "authorizer.path('/x').check('get').allowed()" }],
-      ...validationSpec({ expression: 'false', message: 'm', messageExpression: 'string(variables.isAllowed)' }),
+      ...validationSpec({
+        expression: 'false',
+        message: 'm',
+        messageExpression: 'string(variables.isAllowed)',
+      }),
     }
-    expect(outcome(spec)[2]).toBe(denied('m'))
+    expect(tracePolicy(spec)[2]).toBe(denialMessage('m'))
   })
 })
 
@@ -111,18 +115,21 @@ const failingExpression = 'object.data.none == "x"'
 
 describe('failurePolicy and actions', () => {
   it.each([
-    ['Fail', ['Deny'], ['denied', 422, denied(error)]],
+    ['Fail', ['Deny'], ['denied', 422, denialMessage(error)]],
     [
       'Fail',
       ['Warn'],
       ['allowed', 0, `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'p-b': ${error}`],
     ],
     ['Ignore', ['Deny'], ['allowed', 0, '']],
-  ])('handles an expression error with failurePolicy %s and actions %j', (failurePolicy, validationActions, expected) => {
-    expect(outcome(validationSpec(failingExpression, { failurePolicy }), { validationActions })).toEqual(
-      expected,
-    )
-  })
+  ])(
+    'handles an expression error with failurePolicy %s and actions %j',
+    (failurePolicy, validationActions, expected) => {
+      expect(
+        tracePolicy(validationSpec(failingExpression, { failurePolicy }), { validationActions }),
+      ).toEqual(expected)
+    },
+  )
 
   it('records the failure in an audit annotation', () => {
     const objects = [
@@ -172,12 +179,12 @@ describe('match conditions', () => {
     [['namespaceObject == null'], 'Fail', 'denied'],
   ])('with conditions %j and failurePolicy %s, the request is %s', (expressions, failurePolicy, verdict) => {
     const matchConditions = expressions.map((expression, index) => ({ name: `c${index}`, expression }))
-    expect(outcome(validationSpec('false', { matchConditions, failurePolicy }))[0]).toBe(verdict)
+    expect(tracePolicy(validationSpec('false', { matchConditions, failurePolicy }))[0]).toBe(verdict)
   })
 
   it('applies validationActions to a condition error', () => {
     const spec = validationSpec('true', { matchConditions: [{ name: 'c', expression: failingExpression }] })
-    expect(outcome(spec, { validationActions: ['Warn'] })).toEqual([
+    expect(tracePolicy(spec, { validationActions: ['Warn'] })).toEqual([
       'allowed',
       0,
       `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'p-b': ${error}`,
@@ -208,10 +215,10 @@ const configMap = (name: string, namespace: string, labels: object = {}, data: o
 })
 const withParamKind = { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } }
 const paramRef = (ref: object): object => ({ paramRef: { parameterNotFoundAction: 'Deny', ...ref } })
-const notFound = denied(
+const paramsNotFoundMessage = denialMessage(
   'failed to configure binding: no params found for policy binding with `Deny` parameterNotFoundAction',
 )
-const clusterRole = {
+const clusterRoleRequest = {
   resource: { group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'clusterroles' },
   kind: { group: 'rbac.authorization.k8s.io', version: 'v1', kind: 'ClusterRole' },
   namespace: '',
@@ -260,15 +267,15 @@ describe('parameters', () => {
       configMap('two', 'shop', {}, { x: '2' }),
       configMap('one', 'other', {}, { x: '2' }),
     ]
-    expect(outcome(spec, bindingConfig, {}, params)[0]).toBe(verdict)
+    expect(tracePolicy(spec, bindingConfig, {}, params)[0]).toBe(verdict)
   })
 
   it.each([
-    ['Fail', ['denied', 422, notFound]],
+    ['Fail', ['denied', 422, paramsNotFoundMessage]],
     ['Ignore', ['allowed', 0, '']],
   ])('handles missing parameters under %s regardless of validationActions', (failurePolicy, expected) => {
     expect(
-      outcome(validationSpec('true', { ...withParamKind, failurePolicy }), {
+      tracePolicy(validationSpec('true', { ...withParamKind, failurePolicy }), {
         ...paramRef({ name: 'none' }),
         validationActions: ['Warn'],
       }),
@@ -296,16 +303,16 @@ describe('parameters', () => {
     ],
     ['an empty paramRef', withParamKind, paramRef({}), 'one of name or selector must be provided'],
   ])('reports %s as a configuration error', (_rule, kind, bindingConfig, message) => {
-    const [verdict, code, text] = outcome(validationSpec('true', kind), bindingConfig)
+    const [verdict, code, text] = tracePolicy(validationSpec('true', kind), bindingConfig)
     expect([verdict, code]).toEqual(['denied', 422])
     expect(text).toContain(message)
   })
 
   it('requires a namespace for a namespaced kind', () => {
-    const [, , message] = outcome(
+    const [, , message] = tracePolicy(
       validationSpec('true', { ...withParamKind, ...anyRule }),
       paramRef({ name: 'x' }),
-      clusterRole,
+      clusterRoleRequest,
     )
     expect(message).toContain(
       'failed to configure binding: cannot use namespaced paramRef in policy binding that matches cluster-scoped resources',
@@ -314,7 +321,7 @@ describe('parameters', () => {
 
   it('is unknown if discovery failed for the kind’s group', () => {
     const spec = validationSpec('true', { paramKind: { apiVersion: 'broken.example.com/v1', kind: 'X' } })
-    expect(outcome(spec, paramRef({ name: 'x' }))[0]).toBe('unknown')
+    expect(tracePolicy(spec, paramRef({ name: 'x' }))[0]).toBe('unknown')
   })
 
   it('lists loading parameters as a dependency', () => {
@@ -361,13 +368,16 @@ describe('audit annotations', () => {
   it.each([
     ['Fail', 'denied'],
     ['Ignore', 'allowed'],
-  ])('after an error under %s, the request is %s regardless of validationActions', (failurePolicy, verdict) => {
-    expect(
-      outcome(annotationSpec('string(object.data.none)', { failurePolicy }), {
-        validationActions: ['Audit'],
-      })[0],
-    ).toBe(verdict)
-  })
+  ])(
+    'after an error under %s, the request is %s regardless of validationActions',
+    (failurePolicy, verdict) => {
+      expect(
+        tracePolicy(annotationSpec('string(object.data.none)', { failurePolicy }), {
+          validationActions: ['Audit'],
+        })[0],
+      ).toBe(verdict)
+    },
+  )
 })
 
 describe('evaluation context', () => {
@@ -395,11 +405,11 @@ describe('evaluation context', () => {
       name: 'new',
       object: json({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'new' } }),
     }
-    expect(outcome(validationSpec('namespaceObject == null', anyRule), {}, request)[0]).toBe('allowed')
+    expect(tracePolicy(validationSpec('namespaceObject == null', anyRule), {}, request)[0]).toBe('allowed')
   })
 
   it('provides namespaceObject to validations', () => {
-    expect(outcome(validationSpec("namespaceObject.metadata.name == 'shop'"))[0]).toBe('allowed')
+    expect(tracePolicy(validationSpec("namespaceObject.metadata.name == 'shop'"))[0]).toBe('allowed')
   })
 
   it('lists a pending authorizer check as a dependency', () => {
@@ -426,7 +436,7 @@ describe('evaluation context', () => {
 
   it('exceeds the cost limit with three authorizer checks', () => {
     const check = "authorizer.group('apps').resource('deployments').check('get').allowed()"
-    const [, code, message] = outcome(validationSpec(`[${check}, ${check}, ${check}].all(x, x)`))
+    const [, code, message] = tracePolicy(validationSpec(`[${check}, ${check}, ${check}].all(x, x)`))
     expect(code).toBe(422)
     expect(message).toContain('actual cost limit exceeded')
   })
@@ -439,8 +449,8 @@ describe('evaluation context', () => {
       object: null,
       oldObject: createRequest().object,
     }
-    expect(outcome(validationSpec('false'), {}, request)[2]).toBe(
-      denied('failed expression: false').replace('"a"', '"Unknown"'),
+    expect(tracePolicy(validationSpec('false'), {}, request)[2]).toBe(
+      denialMessage('failed expression: false').replace('"a"', '"Unknown"'),
     )
   })
 
@@ -451,7 +461,7 @@ describe('evaluation context', () => {
       metadata: { generateName: 'gen-', namespace: 'shop' },
     })
     expect(
-      outcome(
+      tracePolicy(
         validationSpec("request.name.startsWith('gen-') && object.metadata.name == request.name"),
         {},
         { name: '', object },
@@ -460,10 +470,10 @@ describe('evaluation context', () => {
   })
 
   it('marks only object-dependent validations unknown without an object', () => {
-    const unknown = { isObjectKnown: false, object: json({}) }
+    const requestWithoutObject = { isObjectKnown: false, object: json({}) }
     const steps = (expression: string) =>
       outcomes(
-        trace([policy('p', validationSpec(expression)), binding('p')], unknown).steps,
+        trace([policy('p', validationSpec(expression)), binding('p')], requestWithoutObject).steps,
         'validatingPolicy',
       )
     expect(steps('object.data.x == "1"')).toEqual(['p unknown'])

@@ -52,8 +52,8 @@ export function runValidatingPolicies(run: Run): void {
       if (denial !== null) denials.push(denial)
     } else denials.push(...evaluateInvocation(item.invocation, run, annotations))
   }
-  for (const [policy, keys] of annotations)
-    for (const [key, values] of keys) run.annotate(`${policy}/${key}`, [...values].join(', '))
+  for (const [policy, valuesByKey] of annotations)
+    for (const [key, values] of valuesByKey) run.annotate(`${policy}/${key}`, [...values].join(', '))
   if (run.ended === null && new Set(denials.map(denial => denial.status.message)).size > 1)
     run.assume(
       'Several policies deny the request. The trace shows the denial from the first policy in alphabetical order, but the API server may report any of the denials.',
@@ -139,14 +139,14 @@ function collectAnnotations(
 ): void {
   for (const annotation of decision.annotations) {
     if (annotation.type !== 'published') continue
-    const keys = annotations.get(policy.name) ?? new Map<string, Set<string>>()
-    annotations.set(policy.name, keys)
-    const values = keys.get(annotation.key) ?? new Set<string>()
-    keys.set(annotation.key, values.add(annotation.value))
+    const valuesByKey = annotations.get(policy.name) ?? new Map<string, Set<string>>()
+    annotations.set(policy.name, valuesByKey)
+    const values = valuesByKey.get(annotation.key) ?? new Set<string>()
+    valuesByKey.set(annotation.key, values.add(annotation.value))
   }
 }
 
-const endSentence = (text: string): string => (/[.!?…:]$/.test(text) ? text : `${text}.`)
+const withFinalPeriod = (text: string): string => (/[.!?…:]$/.test(text) ? text : `${text}.`)
 
 function describePass({ validations }: Policy): string {
   if (validations.length === 0) return 'The policy has no validations.'
@@ -155,16 +155,16 @@ function describePass({ validations }: Policy): string {
 
 /** Describes a decision that does not deny the request. */
 function describeDecision(policy: Policy, binding: Binding, decision: PolicyDecision): StepDetails {
-  const { conditions, failures, ignored, unknown } = decision
+  const { conditions, failures, ignoredErrors, unknownReason } = decision
   if (conditions.type === 'false' || conditions.type === 'unknown') return describeUnmetCondition(conditions)
-  if (unknown !== null) return { outcome: 'unknown', reason: `Result unknown: ${unknown}.` }
+  if (unknownReason !== null) return { outcome: 'unknown', reason: `Result unknown: ${unknownReason}.` }
   if (failures[0] !== undefined) {
     const outcome = binding.validationActions.includes('Warn') ? 'warned' : 'audited'
-    const reason = `${endSentence(failures[0].message)} The request is still allowed because the binding’s validationActions (${binding.validationActions.join(', ')}) do not include Deny.`
+    const reason = `${withFinalPeriod(failures[0].message)} The request is still allowed because the binding’s validationActions (${binding.validationActions.join(', ')}) do not include Deny.`
     return { outcome, reason, field: failures[0].field }
   }
-  if (ignored[0] === undefined) return { outcome: 'passed', reason: describePass(policy) }
-  const { message, field } = ignored[0]
+  if (ignoredErrors[0] === undefined) return { outcome: 'passed', reason: describePass(policy) }
+  const { message, field } = ignoredErrors[0]
   return { outcome: 'error', reason: `Evaluation failed, but failurePolicy is Ignore: ${message}`, field }
 }
 

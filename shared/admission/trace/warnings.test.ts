@@ -16,12 +16,14 @@ it('drops a warning with a line break', () => {
 })
 
 it('truncates all warnings once the total limit is exceeded', () => {
-  const long = (letter: string): string => letter.repeat(3000)
-  expect(collect(long('a'), long('b'), long('c'))).toEqual(['a', 'b', 'c'].map(letter => letter.repeat(256)))
-  const many = Array.from({ length: 30 }, (_, index) =>
+  const longWarning = (letter: string): string => letter.repeat(3000)
+  expect(collect(longWarning('a'), longWarning('b'), longWarning('c'))).toEqual(
+    ['a', 'b', 'c'].map(letter => letter.repeat(256)),
+  )
+  const manyWarnings = Array.from({ length: 30 }, (_, index) =>
     String.fromCharCode(97 + (index % 26)).repeat(300 + index),
   )
-  expect(collect(...many)).toHaveLength(16)
+  expect(collect(...manyWarnings)).toHaveLength(16)
 })
 
 it('counts code points instead of UTF-16 units', () => {

@@ -88,8 +88,8 @@ function resolveResponse(
   object: JsonObject | null,
   run: Run,
 ): CallResult {
-  const unknown = assumed === null ? handleUnknownResponse(webhook, run, dryRunHint) : null
-  if (unknown?.type === 'failed') return unknown
+  const fallback = assumed === null ? handleUnknownResponse(webhook, run, dryRunHint) : null
+  if (fallback?.type === 'failed') return fallback
   const prediction = match.isEquivalent ? null : predictWebhook(webhook, run)
   const response = prediction?.response ?? assumed
   const result: CallResult =
@@ -149,12 +149,12 @@ function toDenialStatus(
   { status = {} }: Extract<WebhookResponse, { type: 'answered' }>,
 ): TraceStatus {
   const { code = 0, reason = '', message = '', details } = status
-  const denied = `admission webhook ${JSON.stringify(name)} denied the request`
+  const prefix = `admission webhook ${JSON.stringify(name)} denied the request`
   const explanation = message || reason
   return {
     code: Math.max(code, 400),
     reason,
-    message: explanation === '' ? `${denied} without explanation` : `${denied}: ${explanation}`,
+    message: explanation === '' ? `${prefix} without explanation` : `${prefix}: ${explanation}`,
     ...(details?.causes === undefined ? {} : { causes: details.causes }),
   }
 }
@@ -179,7 +179,7 @@ export function getWebhookBranches(
     'the webhook mutates the object',
     `Later steps see the mutated object, and mutating admission runs a second time.${reinvocationNote}`,
   )
-  const unreachable =
+  const unreachableOutcome =
     failurePolicy.value === 'Ignore'
       ? 'The request continues, and the audit log records that the failed webhook call was ignored.'
       : `The request fails with 500: failed calling webhook "${name}".`
@@ -190,7 +190,7 @@ export function getWebhookBranches(
       'the webhook denies the request',
       `The request fails with 400 or the webhook’s status code: admission webhook "${name}" denied the request.`,
     ),
-    branch('the webhook is unreachable', unreachable),
+    branch('the webhook is unreachable', unreachableOutcome),
     ...(run.maxWaitSeconds + timeoutSeconds.value > requestTimeoutSeconds ? [timeoutBranch] : []),
   ]
 }

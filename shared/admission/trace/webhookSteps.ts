@@ -29,11 +29,11 @@ export function listWebhooks(phase: WebhookPhase, run: Run): readonly CompiledWe
   })
   return [...itemsOf(list)]
     .map(object => run.compiled.webhooks(object, run.cluster.minor))
-    .sort((a, b) => compareUtf8(nameOf(a), nameOf(b)))
+    .sort((a, b) => compareUtf8(configNameOf(a), configNameOf(b)))
     .flat()
 }
 
-const nameOf = ([first]: readonly CompiledWebhook[]): string => first?.webhook.configuration ?? ''
+const configNameOf = ([first]: readonly CompiledWebhook[]): string => first?.webhook.configuration ?? ''
 
 export function createWebhookStep({ webhook }: CompiledWebhook, details: StepDetails): TraceStep {
   const { phase, configuration, name, failurePolicy, timeoutSeconds } = webhook

@@ -19,7 +19,7 @@ const patchResponse = (...patch: readonly object[]): WebhookResponse => ({
   allowed: true,
   patch,
 })
-const label = (name: string, value = '1') => ({ op: 'add', path: `/metadata/labels/${name}`, value })
+const addLabel = (name: string, value = '1') => ({ op: 'add', path: `/metadata/labels/${name}`, value })
 const unreachable: WebhookResponse = { type: 'failed', message: 'Post "https://x": connection refused' }
 
 /** Traces a request. `calls` lists each webhook call as "<webhook name> <round>". */
@@ -107,30 +107,36 @@ describe('call failures', () => {
 })
 
 describe('match conditions', () => {
-  const missing = 'object.data.missing == "x"'
+  const failingExpression = 'object.data.missing == "x"'
   it.each([
     [['false'], 'Fail', [], 'allowed'],
     [['true', 'false'], 'Fail', [], 'allowed'],
-    [[missing, 'false'], 'Fail', [], 'allowed'],
+    [[failingExpression, 'false'], 'Fail', [], 'allowed'],
     [['true', 'true'], 'Fail', ['a 0'], 'allowed'],
-    [['true', missing], 'Fail', [], 'denied'],
-    [['true', missing], 'Ignore', [], 'allowed'],
-  ])('with conditions %j and failurePolicy %s, calls %j and the request is %s', (expressions, failurePolicy, calls, verdict) => {
-    const matchConditions = expressions.map((expression, index) => ({ name: `c${index}`, expression }))
-    const result = trace([webhooks('Validating', 'w', hookNamed('a', { matchConditions, failurePolicy }))], {
-      a: allow,
-    })
-    expect([result.calls, result.verdict]).toEqual([calls, verdict])
-    if (verdict === 'denied')
-      expect(result.status).toEqual({
-        code: 403,
-        reason: 'Forbidden',
-        message: `configmaps "a" is forbidden: expression '${missing}' resulted in error: no such key: missing`,
-      })
-  })
+    [['true', failingExpression], 'Fail', [], 'denied'],
+    [['true', failingExpression], 'Ignore', [], 'allowed'],
+  ])(
+    'with conditions %j and failurePolicy %s, calls %j and the request is %s',
+    (expressions, failurePolicy, calls, verdict) => {
+      const matchConditions = expressions.map((expression, index) => ({ name: `c${index}`, expression }))
+      const result = trace(
+        [webhooks('Validating', 'w', hookNamed('a', { matchConditions, failurePolicy }))],
+        {
+          a: allow,
+        },
+      )
+      expect([result.calls, result.verdict]).toEqual([calls, verdict])
+      if (verdict === 'denied')
+        expect(result.status).toEqual({
+          code: 403,
+          reason: 'Forbidden',
+          message: `configmaps "a" is forbidden: expression '${failingExpression}' resulted in error: no such key: missing`,
+        })
+    },
+  )
 
   it('a validating webhook’s condition error rejects before any webhook is called', () => {
-    const matchConditions = [{ name: 'c', expression: missing }]
+    const matchConditions = [{ name: 'c', expression: failingExpression }]
     const result = trace([webhooks('Validating', 'w', hookNamed('a'), hookNamed('b', { matchConditions }))], {
       a: allow,
     })
@@ -174,7 +180,7 @@ describe('patches', () => {
         webhooks('Mutating', 'w', hookNamed('a'), hookNamed('b')),
         webhooks('Validating', 'v', hookNamed('c')),
       ],
-      { a: patchResponse(label('x')), b: allow, c: allow },
+      { a: patchResponse(addLabel('x')), b: allow, c: allow },
     )
     expect(
       result.rawCalls.map(call => (call.object?.metadata as { labels?: object } | undefined)?.labels),
@@ -207,7 +213,7 @@ describe('patches', () => {
   it('fail a delete request', () => {
     const result = trace(
       [webhooks('Mutating', 'w', hookNamed('a', { failurePolicy: 'Ignore' }))],
-      { a: patchResponse(label('x')) },
+      { a: patchResponse(addLabel('x')) },
       { operation: 'DELETE', verb: 'delete', object: null, oldObject: createRequest().object },
     )
     expect(result.status?.message).toBe(
@@ -222,25 +228,25 @@ describe('reinvocation', () => {
     [
       'reinvokes earlier webhooks after a change',
       [hookNamed('a', ifNeeded), hookNamed('b', ifNeeded)],
-      { a: allow, b: patchResponse(label('x')) },
+      { a: allow, b: patchResponse(addLabel('x')) },
       ['a 0', 'b 0', 'a 1'],
     ],
     [
       'does not reinvoke a webhook for its own change',
       [hookNamed('a', ifNeeded)],
-      { a: patchResponse(label('x')) },
+      { a: patchResponse(addLabel('x')) },
       ['a 0'],
     ],
     [
       'calls a webhook once with reinvocationPolicy Never',
       [hookNamed('a'), hookNamed('b')],
-      { a: allow, b: patchResponse(label('x')) },
+      { a: allow, b: patchResponse(addLabel('x')) },
       ['a 0', 'b 0'],
     ],
     [
       'does not reinvoke after a no-op patch',
       [hookNamed('a', ifNeeded), hookNamed('b')],
-      { a: allow, b: patchResponse(label('app', 'x')) },
+      { a: allow, b: patchResponse(addLabel('app', 'x')) },
       ['a 0', 'b 0'],
     ],
     [
@@ -252,13 +258,13 @@ describe('reinvocation', () => {
         }),
         hookNamed('b', ifNeeded),
       ],
-      { a: allow, b: patchResponse(label('z')) },
+      { a: allow, b: patchResponse(addLabel('z')) },
       ['b 0'],
     ],
     [
       'never runs a third pass',
       [hookNamed('a', ifNeeded), hookNamed('b', ifNeeded)],
-      { a: patchResponse({ op: 'replace', path: '/data/a', value: '2' }), b: patchResponse(label('x')) },
+      { a: patchResponse({ op: 'replace', path: '/data/a', value: '2' }), b: patchResponse(addLabel('x')) },
       ['a 0', 'b 0', 'a 1'],
     ],
   ])('%s', (_rule, hooks, responses, calls) => {
@@ -293,15 +299,15 @@ describe('unknown responses', () => {
   })
 
   it('adds a 504 outcome if the combined timeouts exceed the request timeout', () => {
-    const slow = (name: string, timeoutSeconds: number) => hookNamed(name, { timeoutSeconds })
+    const slowHook = (name: string, timeoutSeconds: number) => hookNamed(name, { timeoutSeconds })
     const result = trace([
-      webhooks('Mutating', 'm', slow('a', 12), slow('b', 12)),
-      webhooks('Validating', 'v', slow('c', 10), slow('d', 11), slow('e', 12)),
+      webhooks('Mutating', 'm', slowHook('a', 12), slowHook('b', 12)),
+      webhooks('Validating', 'v', slowHook('c', 10), slowHook('d', 11), slowHook('e', 12)),
     ])
-    const affected = result.steps.filter(({ branches = [] }) =>
+    const matchingSteps = result.steps.filter(({ branches = [] }) =>
       branches.some(({ then }) => then.includes('504')),
     )
-    expect(affected.map(({ webhook }) => webhook)).toEqual(['d', 'e'])
+    expect(matchingSteps.map(({ webhook }) => webhook)).toEqual(['d', 'e'])
   })
 
   it('makes only content-dependent steps uncertain', () => {
@@ -315,10 +321,10 @@ describe('unknown responses', () => {
         { dryRun: true },
       )
     expect(traceDenial({}).verdict).toBe('denied')
-    const selected = traceDenial({ objectSelector: { matchLabels: { app: 'x' } } })
-    expect([selected.verdict, selected.status]).toEqual(['unknown', null])
-    expect(selected.steps.at(-1)?.certainty).toBe('unknown')
-    expect(selected.assumptions.join()).toContain(
+    const selectorTrace = traceDenial({ objectSelector: { matchLabels: { app: 'x' } } })
+    expect([selectorTrace.verdict, selectorTrace.status]).toEqual(['unknown', null])
+    expect(selectorTrace.steps.at(-1)?.certainty).toBe('unknown')
+    expect(selectorTrace.assumptions.join()).toContain(
       'Later steps assume that webhook a in w allows the request without changing the object',
     )
   })
@@ -340,10 +346,10 @@ describe('denied requests', () => {
       { a, b: allow, d: allow },
     )
     expect(result.calls).toEqual(['a 0'])
-    const affected = result.steps
+    const matchingSteps = result.steps
       .filter(item => item.isNotReached === true)
       .map(item => `${item.webhook ?? item.kind} ${item.outcome}`)
-    expect(affected).toEqual(['b skipped', 'c notMatched', 'd skipped'])
+    expect(matchingSteps).toEqual(['b skipped', 'c notMatched', 'd skipped'])
     expect(result.steps.find(item => item.webhook === 'd')?.reason).toBe(
       'Not reached: the request was stopped by webhook a in w.',
     )

@@ -13,7 +13,7 @@ import {
 /** Placeholders for values that exist only after the workload is stored. */
 const placeholderHash = 'xxxxxxxxxx'
 const placeholderUid = '00000000-0000-0000-0000-000000000000'
-const scheduledTime = '00000000'
+const placeholderTime = '00000000'
 
 interface Owner {
   readonly apiVersion: string
@@ -74,7 +74,7 @@ const controllers: ReadonlyMap<string, Controller> = new Map<string, Controller>
       specPath: ['spec', 'jobTemplate', 'spec'],
       getAdditions: ({ name }, spec) =>
         getJobAdditions(
-          { apiVersion: 'batch/v1', kind: 'Job', name: `${name}-${scheduledTime}`, uid: placeholderUid },
+          { apiVersion: 'batch/v1', kind: 'Job', name: `${name}-${placeholderTime}`, uid: placeholderUid },
           spec,
         ),
     },
@@ -221,7 +221,7 @@ function getJobAdditions(owner: Owner, spec: JsonObject): PodAdditions {
     ]),
   ]
   if (spec.completionMode !== 'Indexed') return { owner, labels, metadata: { finalizers } }
-  const lists = ['initContainers', 'containers'].flatMap(list => {
+  const containerLists = ['initContainers', 'containers'].flatMap(list => {
     const containers = objectsAt(template, 'spec', list)
     return containers.length === 0 ? [] : [[list, containers.map(withIndexVariable)] as const]
   })
@@ -230,7 +230,7 @@ function getJobAdditions(owner: Owner, spec: JsonObject): PodAdditions {
     metadata: { finalizers, generateName: `${name}-0-` },
     labels: { ...labels, [completionIndex]: '0' },
     annotations: { [completionIndex]: '0' },
-    spec: { hostname: `${name}-0`, ...Object.fromEntries(lists) },
+    spec: { hostname: `${name}-0`, ...Object.fromEntries(containerLists) },
   }
 }
 

@@ -22,7 +22,7 @@ export interface ExpressionContext {
   readonly stored: ReadonlySet<string>
 }
 
-export const compiles =
+export const compilesAs =
   (role: Parameters<PolicyCompiler['compile']>[0], context: ExpressionContext): Check =>
   field => {
     const { hasParams, hasVariables, variables, stored } = context
@@ -48,7 +48,7 @@ export const matchConditions = (context: ExpressionContext): Rule => [
   ({ path, items }) => items.length > maxConditions && tooMany(path, items.length, maxConditions),
   eachDistinct(
     {
-      expression: trimmed(required(compiles('newPolicyMatchCondition', context))),
+      expression: trimmed(required(compilesAs('newPolicyMatchCondition', context))),
       name: required(qualifiedName),
     },
     { name: optional(duplicated) },

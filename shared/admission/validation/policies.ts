@@ -36,7 +36,7 @@ import {
   parseApiVersion,
   stringOf,
 } from '#shared/kube/index.ts'
-import { compiles, type ExpressionContext, matchConditions, trimmed } from './expressions.ts'
+import { compilesAs, type ExpressionContext, matchConditions, trimmed } from './expressions.ts'
 import { resourceRule } from './rules.ts'
 
 const maxAuditAnnotations = 20
@@ -90,35 +90,35 @@ const mutatingOperations: Check = match => {
   return validate({ resourceRules: each({ operations: each(operation) }) }, match)
 }
 
-const reserved: ReadonlySet<string> = new Set([
+const celReservedWords: ReadonlySet<string> = new Set([
   ...['true', 'false', 'null', 'in', 'as', 'break', 'const', 'continue', 'else', 'for', 'function', 'if'],
   ...['import', 'let', 'loop', 'package', 'namespace', 'return', 'var', 'void', 'while'],
 ])
 
 const celIdentifier = invalidIf(
-  ({ text }) => !/^[_a-zA-Z]\w*$/.test(text) || reserved.has(text),
+  ({ text }) => !/^[_a-zA-Z]\w*$/.test(text) || celReservedWords.has(text),
   'must be a valid CEL identifier',
 )
 
 const variable = (context: ExpressionContext): Rule => [
   nonBlank('name', celIdentifier),
   nonBlank('expression', field => {
-    const result = compiles('variable', context)(field)
+    const result = compilesAs('variable', context)(field)
     context.variables.push([field.parent.get('name').text, field.text])
     return result
   }),
 ]
 
-const notBlank = (check: Check): Check =>
+const nonBlankIfSet = (check: Check): Check =>
   optional(field =>
     field.text.trim() === '' ? field.invalid('must be non-empty if specified') : check(field),
   )
 
 const validation = (context: ExpressionContext): Rule => [
-  nonBlank('expression', compiles('validation', context)),
+  nonBlank('expression', compilesAs('validation', context)),
   {
-    messageExpression: notBlank(compiles('messageExpression', context)),
-    message: notBlank(singleLine),
+    messageExpression: nonBlankIfSet(compilesAs('messageExpression', context)),
+    message: nonBlankIfSet(singleLine),
     reason: oneOf('Forbidden', 'Invalid', 'RequestEntityTooLarge'),
   },
 ]
@@ -135,7 +135,7 @@ const auditAnnotation = (context: ExpressionContext): Rule => [
   nonBlank('valueExpression', field =>
     byteLength(field.text.trim()) > maxValueExpressionBytes
       ? field.required(`must not exceed ${maxValueExpressionBytes} bytes in length`)
-      : compiles('auditAnnotation', context)(field),
+      : compilesAs('auditAnnotation', context)(field),
   ),
 ]
 
@@ -143,7 +143,7 @@ function mutation(context: ExpressionContext): Rule {
   const patch = (type: string, name: 'jsonPatch' | 'applyConfiguration', other: string): Rule =>
     when(field => field.get('patchType').is(type), {
       [name]: required(
-        { expression: trimmed(required(compiles(name, context))) },
+        { expression: trimmed(required(compilesAs(name, context))) },
         `must be specified when patchType is ${type}`,
       ),
       [other]: (field: Field) =>

@@ -16,15 +16,15 @@ const loneWildcard = (wildcard: string, label: string): Check =>
     `if '${wildcard}' is present, must not specify other ${label}`,
   )
 
-function overlappingResources(list: Field): Result {
-  const earlier = new Set<string>()
+function validateNoOverlap(list: Field): Result {
+  const seen = new Set<string>()
   return list.items.map(item => {
     const slash = item.text.indexOf('/')
     if (slash < 0) return item.isEmpty && item.required()
     const conflicts = [`${item.text.slice(0, slash)}/*`, `*${item.text.slice(slash)}`].filter(wildcard =>
-      earlier.has(wildcard),
+      seen.has(wildcard),
     )
-    earlier.add(item.text)
+    seen.add(item.text)
     return conflicts.map(wildcard =>
       item.invalid(`if '${wildcard}' is present, must not specify ${item.text}`),
     )
@@ -45,7 +45,7 @@ export const resourceRule: Rule = {
   apiGroups: required(loneWildcard('*', 'API groups')),
   apiVersions: required([loneWildcard('*', 'API versions'), each(required())]),
   resources: required([
-    overlappingResources,
+    validateNoOverlap,
     loneWildcard('*/*', 'resources'),
     invalidIf(
       hasResourceAfterWildcard,

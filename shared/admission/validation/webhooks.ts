@@ -38,7 +38,7 @@ const formatHint = '; desired format: https://host[/path]'
 const urlPattern =
   /^(?:([A-Za-z][A-Za-z0-9+.-]*):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?[^?#]*(?:\?([^#]*))?(?:#(.*))?$/s
 
-function url(field: Field): Result {
+function validateUrl(field: Field): Result {
   const [, scheme = '', user, host = '', query = '', fragment = ''] = urlPattern.exec(field.text) ?? []
   return [
     scheme.toLowerCase() !== 'https' &&
@@ -76,7 +76,7 @@ const service: Rule = [
 const clientConfig = evenIfAbsent(field =>
   field.has('url') === field.has('service')
     ? field.required('exactly one of url or service is required')
-    : validate({ url, service }, field),
+    : validate({ url: validateUrl, service }, field),
 )
 
 const webhookName = format(name => [

@@ -43,8 +43,8 @@ it('owns the applied fields on create, except the name', () => {
 it('removes a dropped field unless another manager owns it', () => {
   const live = apply(null, { a: '1', b: '2' }).object
   expect(apply(live, { a: '1' }).object).toMatchObject({ metadata: { name: 'x' }, data: { a: '1' } })
-  const shared = apply(live, { b: '2' }, 'other').object
-  expect(apply(shared, { a: '1' }).object).toMatchObject({ data: { a: '1', b: '2' } })
+  const coOwnedObject = apply(live, { b: '2' }, 'other').object
+  expect(apply(coOwnedObject, { a: '1' }).object).toMatchObject({ data: { a: '1', b: '2' } })
 })
 
 it('conflicts with another manager unless forced', () => {
@@ -71,12 +71,18 @@ it('takes ownership of the fields that an update changes', () => {
     shape,
     now: later,
   })
-  expect(['a', 'b'].flatMap(key => createManagerLookup(updated)(['data', key]))).toEqual(['deployer', 'other'])
+  expect(['a', 'b'].flatMap(key => createManagerLookup(updated)(['data', key]))).toEqual([
+    'deployer',
+    'other',
+  ])
 })
 
 it('removes a dropped field after migration from client-side apply', () => {
   const live = predictUpdate({
-    live: null, shape, now, manager: 'kubectl-client-side-apply',
+    live: null,
+    shape,
+    now,
+    manager: 'kubectl-client-side-apply',
     updated: configMap({ a: '1', b: '2' }),
   })
   expect(apply(live, { a: '1' }).object).toMatchObject({ data: { a: '1', b: '2' } })

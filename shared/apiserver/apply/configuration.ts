@@ -47,11 +47,11 @@ export function findUpdateConflicts({
   shape,
 }: EditRequest): readonly ApplyConflict[] {
   const { modified, removed } = diffFields(withoutManagedFields(live), withoutManagedFields(desired), shape)
-  const touched = modified.union(removed)
+  const changedFields = modified.union(removed)
   const managersAt = createManagerLookup(live)
-  return touched
+  return changedFields
     .paths()
-    .filter(path => !touched.has(path.slice(0, -1)))
+    .filter(path => !changedFields.has(path.slice(0, -1)))
     .map(path => ({ path, managers: managersAt(path).filter(owner => owner !== manager) }))
     .filter(({ managers }) => managers.length > 0)
 }

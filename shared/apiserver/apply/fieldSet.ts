@@ -72,7 +72,7 @@ export class FieldSet {
     for (const [key, node] of this.nodes) {
       const otherNode = other.nodes.get(key)
       if (otherNode?.isMember === true) continue
-      add(
+      addIfNotEmpty(
         nodes,
         key,
         otherNode === undefined
@@ -86,7 +86,7 @@ export class FieldSet {
   /** Returns all members, parents first. */
   paths(): readonly FieldPath[] {
     const paths: FieldPath[] = []
-    collect(this, [], paths)
+    collectPaths(this, [], paths)
     return paths
   }
 
@@ -98,7 +98,7 @@ export class FieldSet {
     const nodes = new Map<string, Node>()
     for (const [key, node] of this.nodes) {
       const right = other.nodes.get(key)
-      add(nodes, key, {
+      addIfNotEmpty(nodes, key, {
         element: node.element,
         isMember: isMember(node.isMember, right?.isMember ?? false),
         children: join(node.children, right?.children ?? emptySet),
@@ -110,15 +110,15 @@ export class FieldSet {
 
 const emptySet = new FieldSet()
 
-function add(nodes: Map<string, Node>, key: string, node: Node): void {
+function addIfNotEmpty(nodes: Map<string, Node>, key: string, node: Node): void {
   if (node.isMember || !node.children.isEmpty) nodes.set(key, node)
 }
 
-function collect(set: FieldSet, path: FieldPath, paths: FieldPath[]): void {
+function collectPaths(set: FieldSet, path: FieldPath, paths: FieldPath[]): void {
   for (const { element, isMember, children } of set.nodes.values()) {
     const childPath = [...path, element]
     if (isMember) paths.push(childPath)
-    collect(children, childPath, paths)
+    collectPaths(children, childPath, paths)
   }
 }
 
@@ -145,7 +145,7 @@ export class FieldSetBuilder {
   build(): FieldSet {
     const nodes = new Map<string, Node>()
     for (const [key, { element, isMember, children }] of this.#nodes)
-      add(nodes, key, { element, isMember, children: children.build() })
+      addIfNotEmpty(nodes, key, { element, isMember, children: children.build() })
     return new FieldSet(nodes)
   }
 }
@@ -160,14 +160,14 @@ export function fieldSetFromPaths(paths: readonly FieldPath[]): FieldSet {
 export function readFieldSet(fields: unknown): FieldSet {
   const nodes = new Map<string, Node>()
   if (!isMapping(fields)) return emptySet
-  for (const [name, inner] of Object.entries(fields)) {
+  for (const [name, childFields] of Object.entries(fields)) {
     const element = parseElement(name)
-    if (element === null || !isMapping(inner)) continue
-    const names = Object.keys(inner)
-    add(nodes, elementKey(element), {
+    if (element === null || !isMapping(childFields)) continue
+    const names = Object.keys(childFields)
+    addIfNotEmpty(nodes, elementKey(element), {
       element,
       isMember: names.length === 0 || names.includes('.'),
-      children: readFieldSet(inner),
+      children: readFieldSet(childFields),
     })
   }
   return new FieldSet(nodes)
@@ -177,8 +177,11 @@ export function readFieldSet(fields: unknown): FieldSet {
 export function printFieldSet(set: FieldSet): Readonly<Record<string, unknown>> {
   const fields = [...set.nodes.values()].map(
     ({ element, isMember, children }): readonly [string, unknown] => {
-      const inner = printFieldSet(children)
-      return [printElement(element), isMember && !children.isEmpty ? { '.': {}, ...inner } : inner]
+      const childFields = printFieldSet(children)
+      return [
+        printElement(element),
+        isMember && !children.isEmpty ? { '.': {}, ...childFields } : childFields,
+      ]
     },
   )
   return Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1)))

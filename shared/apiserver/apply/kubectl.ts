@@ -58,8 +58,8 @@ export function migrateToServerSide(
   if (sources.length === 0) return object
   const targets = entries.filter(entry => isAppliedBy(entry, manager))
   const others = entries.filter(entry => !sources.includes(entry) && !targets.includes(entry))
-  const declared = getLastAppliedFields(object, shape).intersection(unionFields(others.filter(isUpdate)))
-  const fields = unionFields([...sources, ...targets]).union(declared)
+  const lastApplied = getLastAppliedFields(object, shape).intersection(unionFields(others.filter(isUpdate)))
+  const fields = unionFields([...sources, ...targets]).union(lastApplied)
   const applier: ManagedFieldsEntry = { ...(targets[0] ?? sources[0]), manager, operation: 'Apply' }
   const needsAnnotationOwner =
     isKubectl &&
@@ -69,7 +69,7 @@ export function migrateToServerSide(
     ...withFields(applier, isKubectl ? fields.difference(annotationField) : fields),
     ...(needsAnnotationOwner ? withFields({ ...applier, manager: annotationManager }, annotationField) : []),
     ...others.flatMap(entry =>
-      isUpdate(entry) ? withFields(entry, readFieldSet(entry.fieldsV1).difference(declared)) : entry,
+      isUpdate(entry) ? withFields(entry, readFieldSet(entry.fieldsV1).difference(lastApplied)) : entry,
     ),
   ])
 }

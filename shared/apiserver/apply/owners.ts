@@ -10,9 +10,9 @@ export function createManagerLookup({ metadata }: KubeObject): (path: FieldPath)
     manager,
     set: readFieldSet(fieldsV1),
   }))
-  const has = (set: FieldSet | undefined, path: FieldPath): boolean =>
+  const hasPath = (set: FieldSet | undefined, path: FieldPath): boolean =>
     path.reduce((inner, element) => inner?.child(element)?.children, set) !== undefined
-  return path => [...new Set(entries.filter(({ set }) => has(set, path)).map(({ manager }) => manager))]
+  return path => [...new Set(entries.filter(({ set }) => hasPath(set, path)).map(({ manager }) => manager))]
 }
 
 /** Whether the entry is the manager's server-side apply to the main resource. */
@@ -51,9 +51,10 @@ export function releaseFields(object: KubeObject, manager: string, paths: readon
 /** Returns the leaf fields that a manager owns through server-side apply, excluding list keys. */
 export function getAppliedFields({ metadata }: KubeObject, manager: string): readonly FieldPath[] {
   const entries = metadata.managedFields ?? []
-  const all = unionFields(entries)
+  const allFields = unionFields(entries)
   const isLeaf = (path: FieldPath): boolean =>
-    path.reduce<FieldSet | undefined>((set, element) => set?.child(element)?.children, all)?.isEmpty === true
+    path.reduce<FieldSet | undefined>((set, element) => set?.child(element)?.children, allFields)?.isEmpty ===
+    true
   return unionFields(entries.filter(entry => isAppliedBy(entry, manager)))
     .paths()
     .filter(path => isLeaf(path) && !isItemKey(path))
@@ -72,10 +73,10 @@ export function findRetainedFields(
   shape: Shape,
 ): readonly ApplyConflict[] {
   const managersAt = createManagerLookup(live)
-  const shared = getAppliedFields(live, manager)
+  const sharedFields = getAppliedFields(live, manager)
     .map(path => ({ path, managers: managersAt(path).filter(other => other !== manager) }))
     .filter(({ managers }) => managers.length > 0)
-  if (shared.length === 0) return []
-  const declared = toFieldSet(manifest, shape)
-  return shared.filter(({ path }) => !declared.has(path))
+  if (sharedFields.length === 0) return []
+  const manifestFields = toFieldSet(manifest, shape)
+  return sharedFields.filter(({ path }) => !manifestFields.has(path))
 }

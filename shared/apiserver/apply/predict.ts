@@ -11,7 +11,7 @@ import { FieldSet, fieldSetFromPaths, printFieldSet, readFieldSet } from './fiel
 import { pruneUnowned } from './prune.ts'
 import { diffFields, mergeApplied, toFieldSet } from './walk.ts'
 
-interface Request {
+interface WriteRequest {
   /** Null if the object does not exist. */
   readonly live: KubeObject | null
   readonly manager: string
@@ -23,13 +23,13 @@ interface Request {
   readonly subresource?: string
 }
 
-export interface ApplyRequest extends Request {
+export interface ApplyRequest extends WriteRequest {
   readonly applied: KubeObject
   /** Takes ownership of conflicting fields. */
   readonly force: boolean
 }
 
-export interface UpdateRequest extends Request {
+export interface UpdateRequest extends WriteRequest {
   readonly updated: KubeObject
 }
 
@@ -60,10 +60,10 @@ export function predictApply(request: ApplyRequest): {
   const previous = owners.find(owner => isSameOwner(owner, identity))
   const others = owners.filter(owner => !isSameOwner(owner, identity))
   const appliedFields = omitResetFields(toFieldSet(config, shape), request)
-  const set = appliedFields.difference(unowned)
+  const set = appliedFields.difference(unmanagedFields)
   const merged = mergeApplied(before, config, shape)
-  const sets = [...others.map(owner => owner.set), appliedFields]
-  const content = previous === undefined ? merged : pruneUnowned(merged, previous.set, sets, shape)
+  const ownedSets = [...others.map(owner => owner.set), appliedFields]
+  const content = previous === undefined ? merged : pruneUnowned(merged, previous.set, ownedSets, shape)
   const difference = diffFields(before, content, shape)
   const changed = omitResetFields(difference.modified.union(difference.added), request)
   const conflicts = findConflicts(others, changed)
@@ -75,8 +75,8 @@ export function predictApply(request: ApplyRequest): {
   // If only ownership changes, the timestamp is not updated, and a new manager has no timestamp.
   const isUnchanged = live !== null && isEqual(before, content)
   const currentOwner = { ...identity, set, time: isUnchanged ? (previous?.time ?? '') : now }
-  const all = [...remainingOwners, currentOwner]
-  return { object: withOwners(content as KubeObject, all), conflicts: [] }
+  const allOwners = [...remainingOwners, currentOwner]
+  return { object: withOwners(content as KubeObject, allOwners), conflicts: [] }
 }
 
 /**
@@ -184,7 +184,7 @@ function findConflicts(others: readonly Owner[], changed: FieldSet): readonly Ap
 }
 
 /** Fields that never have a manager. Source: apimachinery, pkg/util/managedfields/internal/stripmeta.go. */
-const unowned = fieldSetFromPaths([
+const unmanagedFields = fieldSetFromPaths([
   ['apiVersion'],
   ['kind'],
   ['metadata'],
@@ -201,11 +201,11 @@ const unowned = fieldSetFromPaths([
   ].map(name => ['metadata', name]),
 ])
 
-function filterOwnable(set: FieldSet, request: Request): FieldSet {
-  return omitResetFields(set, request).difference(unowned)
+function filterOwnable(set: FieldSet, request: WriteRequest): FieldSet {
+  return omitResetFields(set, request).difference(unmanagedFields)
 }
 
 /** A write to the main resource cannot change the status. */
-function omitResetFields(set: FieldSet, { subresource }: Request): FieldSet {
+function omitResetFields(set: FieldSet, { subresource }: WriteRequest): FieldSet {
   return subresource ? set : set.recursiveDifference(fieldSetFromPaths([['status']]))
 }

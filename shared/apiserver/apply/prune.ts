@@ -10,20 +10,20 @@ import { toFieldSet, withoutFields } from './walk.ts'
  */
 export function pruneUnowned(
   merged: unknown,
-  last: FieldSet,
-  owned: readonly FieldSet[],
+  previous: FieldSet,
+  ownedSets: readonly FieldSet[],
   shape: Shape,
 ): unknown {
-  if (last.isEmpty) return merged
+  if (previous.isEmpty) return merged
   const expand = (set: FieldSet): FieldSet => withNamedFields(set, shape)
   const allFields = expand(toFieldSet(merged, shape))
-  const stillOwned = owned.reduce((union, set) => union.union(set), new FieldSet())
-  let pruned = withoutFields(merged, expand(last), shape)
+  const stillOwned = ownedSets.reduce((union, set) => union.union(set), new FieldSet())
+  let pruned = withoutFields(merged, expand(previous), shape)
   // Add back fields that are still owned.
   const removed = allFields.difference(expand(toFieldSet(pruned, shape))).difference(expand(stillOwned))
   pruned = withoutFields(merged, removed, shape)
   // Add back unowned fields too. The applier can remove only fields that it owned.
-  const toRemove = allFields.difference(expand(toFieldSet(pruned, shape))).intersection(expand(last))
+  const toRemove = allFields.difference(expand(toFieldSet(pruned, shape))).intersection(expand(previous))
   return withoutFields(merged, toRemove, shape)
 }
 
@@ -33,11 +33,11 @@ function withNamedFields(set: FieldSet, shape: Shape): FieldSet {
     [...set.nodes].map(([key, node]) => {
       const { element, children } = node
       const isField = typeof element === 'string'
-      const inner = isField ? shape.field(element) : shape.item()
+      const childShape = isField ? shape.field(element) : shape.item()
       const isNamed = isField && shape.hasField(element)
       return [
         key,
-        { ...node, isMember: node.isMember || isNamed, children: withNamedFields(children, inner) },
+        { ...node, isMember: node.isMember || isNamed, children: withNamedFields(children, childShape) },
       ] as const
     }),
   )

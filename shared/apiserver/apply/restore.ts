@@ -15,15 +15,15 @@ export function restoreManagers(
 ): KubeObject {
   const entries = object.metadata.managedFields ?? []
   const originals = (original.metadata.managedFields ?? []).filter(entry => entry.subresource !== 'status')
-  const isOwn = (entry: ManagedFieldsEntry): boolean => entry.manager === manager
+  const isByManager = (entry: ManagedFieldsEntry): boolean => entry.manager === manager
   const { added, modified } = diffFields(withoutManagedFields(original), withoutManagedFields(object), shape)
-  const acquired = unionFields(entries.filter(isOwn))
-    .difference(unionFields(originals.filter(isOwn)))
+  const acquired = unionFields(entries.filter(isByManager))
+    .difference(unionFields(originals.filter(isByManager)))
     .difference(added.union(modified))
   const restored = originals.flatMap(entry => withFields(entry, unionFields([entry]).intersection(acquired)))
   if (restored.length === 0) return object
   const remaining = entries.flatMap(entry =>
-    isOwn(entry) ? withFields(entry, unionFields([entry]).difference(acquired)) : entry,
+    isByManager(entry) ? withFields(entry, unionFields([entry]).difference(acquired)) : entry,
   )
   const groups = [...Map.groupBy([...remaining, ...restored], identityOf).values()]
   return withManagedFields(

@@ -44,19 +44,19 @@ export interface Item {
 /** Returns the fields that a value sets. Source: structured-merge-diff, typed/tofieldset.go. */
 export function toFieldSet(value: unknown, shape: Shape): FieldSet {
   const builder = new FieldSetBuilder()
-  collect(value, shape, builder)
+  collectFields(value, shape, builder)
   return builder.build()
 }
 
 /** Returns true if the value is a leaf or atomic. */
-function collect(value: unknown, shape: Shape, builder: FieldSetBuilder): boolean {
+function collectFields(value: unknown, shape: Shape, builder: FieldSetBuilder): boolean {
   if (Array.isArray(value)) {
     const items = indexListItems(value, shape)
     if (items === null) return true
     for (const item of items.values()) {
       const node = builder.children(item.element)
       node.isMember = true
-      collect(item.value, shape.item(), node.children)
+      collectFields(item.value, shape.item(), node.children)
     }
     return false
   }
@@ -64,7 +64,7 @@ function collect(value: unknown, shape: Shape, builder: FieldSetBuilder): boolea
   for (const [name, field] of Object.entries(value)) {
     if (field === undefined) continue
     const node = builder.children(name)
-    const isLeaf = collect(field, shape.field(name), node.children)
+    const isLeaf = collectFields(field, shape.field(name), node.children)
     const isEmpty = isMapping(field) && Object.keys(field).length === 0
     if (isLeaf || isEmpty || field === null || !shape.hasField(name)) node.isMember = true
   }

@@ -26,8 +26,10 @@ export function validateCrd(
   old: Fields | null = null,
 ): readonly FieldProblem[] {
   const root = rootField(object, old, minor)
-  const expected = `${root.get('spec.names.plural').text}.${root.get('spec.group').text}`
-  const name = optional(invalidIf(field => !field.is(expected), 'must be spec.names.plural+"."+spec.group'))
+  const expectedName = `${root.get('spec.names.plural').text}.${root.get('spec.group').text}`
+  const name = optional(
+    invalidIf(field => !field.is(expectedName), 'must be spec.names.plural+"."+spec.group'),
+  )
   return [
     ...validate({ metadata: { generateName: name, name } }, root),
     ...validateSchemas(object, minor, old),
@@ -109,11 +111,11 @@ function* validateRule(
   for (const name of ['rule', 'messageExpression'] as const) {
     const [source, field] = [stringOf(rule[name]), `${path}.${name}`]
     if (source.trim() === '') continue
-    const compiled = name === 'rule' ? compiler.rule(source) : compiler.message(source)
+    const compiled = name === 'rule' ? compiler.compileRule(source) : compiler.compileMessage(source)
     if (compiled?.error) yield createCompileError(field, formatRule(rule), compiled.error)
     if (compiled?.error !== null) continue
-    const runs = name === 'rule' ? (node.occurrences ?? maxOccurrences(schema)) : 1
-    costs.push({ field, name, cost: estimateCost(compiled.compiled, schema) * runs })
+    const runCount = name === 'rule' ? (node.occurrences ?? maxOccurrences(schema)) : 1
+    costs.push({ field, name, cost: estimateCost(compiled.compiled, schema) * runCount })
     if (name !== 'rule') continue
     if (compiled.usesOldSelf && node.uncorrelatedList !== null)
       yield invalid(
@@ -128,10 +130,10 @@ function* validateRule(
 }
 
 function createBudgetError(field: string, subject: string, factor: number): FieldProblem {
-  const times = factor > 100 ? 'more than 100' : factor.toFixed(factor < 1.5 ? 6 : 1)
+  const factorText = factor > 100 ? 'more than 100' : factor.toFixed(factor < 1.5 ? 6 : 1)
   return forbidden(
     field,
-    `${subject} exceeds budget by factor of ${times}x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)`,
+    `${subject} exceeds budget by factor of ${factorText}x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)`,
   )
 }
 
@@ -140,8 +142,10 @@ function* validateCosts(costs: readonly Cost[], path: string): Generator<FieldPr
     if (cost > ruleCostLimit) yield createBudgetError(field, `estimated ${name} cost`, cost / ruleCostLimit)
   const total = costs.reduce((sum, { cost }) => sum + cost, 0)
   if (total <= schemaCostLimit) return
-  const expensive = costs.filter(({ cost }) => cost >= schemaCostLimit / 100).sort((a, b) => b.cost - a.cost)
-  for (const { field } of expensive.slice(0, 4))
+  const largestCosts = costs
+    .filter(({ cost }) => cost >= schemaCostLimit / 100)
+    .sort((a, b) => b.cost - a.cost)
+  for (const { field } of largestCosts.slice(0, 4))
     yield forbidden(
       field,
       'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema',

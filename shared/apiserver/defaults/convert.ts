@@ -42,7 +42,7 @@ const conversions: ReadonlyMap<string, Convert> = new Map<string, Convert>([
   ],
 ])
 
-const innermost = (type: GoType): GoType => ('element' in type ? innermost(type.element) : type)
+const innermostTypeOf = (type: GoType): GoType => ('element' in type ? innermostTypeOf(type.element) : type)
 const typeSignature = (type: GoType): string =>
   'element' in type ? `${type.kind} ${typeSignature(type.element)}` : type.kind
 
@@ -61,7 +61,7 @@ function isSameShape(
       const rightField = right[i]
       if (rightField?.name !== field.name || typeSignature(field.type) !== typeSignature(rightField.type))
         return false
-      const [leftType, rightType] = [innermost(field.type), innermost(rightField.type)]
+      const [leftType, rightType] = [innermostTypeOf(field.type), innermostTypeOf(rightField.type)]
       if (leftType.kind !== 'struct' || rightType.kind !== 'struct') return true
       return isSameShape(leftType.name, rightType.name, visited)
     })
@@ -78,14 +78,14 @@ const groupOf = (apiVersion: string): string =>
 export function convertBuiltIn(object: JsonObject, to: GroupVersionKind): JsonObject | null {
   const { apiVersion, kind } = object
   if (typeof apiVersion !== 'string' || typeof kind !== 'string' || kind !== to.kind) return null
-  const from = findStructName(apiVersion, kind)
+  const source = findStructName(apiVersion, kind)
   const target = findStructName(apiVersionOf(to), to.kind)
-  if (from === undefined || target === undefined) return null
-  const convert = conversions.get(`${from} ${target}`)
-  if (convert === undefined && (groupOf(apiVersion) !== to.group || !isSameShape(from, target))) return null
+  if (source === undefined || target === undefined) return null
+  const convert = conversions.get(`${source} ${target}`)
+  if (convert === undefined && (groupOf(apiVersion) !== to.group || !isSameShape(source, target))) return null
   try {
-    const fields = readStruct(object, getStruct(from))
-    if (from !== target) convert?.(fields)
+    const fields = readStruct(object, getStruct(source))
+    if (source !== target) convert?.(fields)
     fields.apiVersion = apiVersionOf(to)
     return writeStruct(fields, getStruct(target), { withDefaults: false, assumptions: new Set() })
   } catch (error) {

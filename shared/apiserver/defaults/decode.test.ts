@@ -81,10 +81,10 @@ describe('withDefaults', () => {
   })
 
   it('is idempotent', () => {
-    const once = decode(kind('', 'v1', 'Service'), {
+    const decoded = decode(kind('', 'v1', 'Service'), {
       spec: { type: 'LoadBalancer', ports: [{ port: 80 }, { port: 443, targetPort: 'https' }] },
     })
-    expect(once.spec).toEqual({
+    expect(decoded.spec).toEqual({
       ports: [
         { protocol: 'TCP', port: 80, targetPort: 80 },
         { protocol: 'TCP', port: 443, targetPort: 'https' },
@@ -95,7 +95,7 @@ describe('withDefaults', () => {
       allocateLoadBalancerNodePorts: true,
       internalTrafficPolicy: 'Cluster',
     })
-    expect(decode(kind('', 'v1', 'Service'), once)).toEqual(once)
+    expect(decode(kind('', 'v1', 'Service'), decoded)).toEqual(decoded)
   })
 
   it('does not mutate its input', () => {

@@ -71,10 +71,10 @@ function readInteger(value: Json, type: GoType, location: FieldLocation): number
   return typeof value === 'bigint' && Number.isSafeInteger(Number(value)) ? Number(value) : value
 }
 
-function readTime(value: Json, micro: boolean, type: GoType, location: FieldLocation): string | null {
+function readTime(value: Json, isMicroTime: boolean, type: GoType, location: FieldLocation): string | null {
   if (value === null) return null
   if (typeof value !== 'string') return throwTypeError(value, { kind: 'string' }, location)
-  const time = canonicalTime(value, micro)
+  const time = canonicalTime(value, isMicroTime)
   if (time === undefined)
     throw new DecodeError(
       `parsing time ${JSON.stringify(value)}: it is no ${goName(type)} (${location.path})`,
@@ -82,7 +82,7 @@ function readTime(value: Json, micro: boolean, type: GoType, location: FieldLoca
   return time
 }
 
-function readQuantity(value: Json, inMilli = false): string {
+function readQuantity(value: Json, shouldRound = false): string {
   if (value === null) return '0'
   const text = typeof value === 'number' || typeof value === 'bigint' ? `${value}` : value
   const quantity = typeof text === 'string' ? parseQuantity(text) : null
@@ -91,7 +91,7 @@ function readQuantity(value: Json, inMilli = false): string {
       "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'",
     )
   }
-  return printQuantity(inMilli ? roundToMilli(quantity) : quantity)
+  return printQuantity(shouldRound ? roundToMilli(quantity) : quantity)
 }
 
 function readMap(value: JsonObject, element: GoType, location: FieldLocation): Fields {
@@ -176,7 +176,7 @@ function readBytes(value: Json, type: GoType, location: FieldLocation): string {
   return text.slice(0, -4) + btoa(atob(text.slice(-4)))
 }
 
-const schema: GoType = { kind: 'struct', name: 'JSONSchemaProps' }
+const schemaType: GoType = { kind: 'struct', name: 'JSONSchemaProps' }
 
 /** Decodes a JSON schema union. For the list variants, other input decodes to null. */
 function readSchemaUnion(
@@ -184,7 +184,7 @@ function readSchemaUnion(
   variant: 'schemaOrList' | 'schemaOrBool' | 'schemaOrTexts',
   location: FieldLocation,
 ): Value {
-  if (isObject(value)) return readValue(value as Json, schema, { ...location, struct: '' })
+  if (isObject(value)) return readValue(value as Json, schemaType, { ...location, struct: '' })
   if (variant === 'schemaOrBool') {
     if (typeof value === 'boolean') return value
     throw new DecodeError('boolean or JSON schema expected')
@@ -192,7 +192,7 @@ function readSchemaUnion(
   if (!Array.isArray(value) || value.length === 0) return null
   return readValue(
     value,
-    { kind: 'list', element: variant === 'schemaOrList' ? schema : { kind: 'string' } },
+    { kind: 'list', element: variant === 'schemaOrList' ? schemaType : { kind: 'string' } },
     location,
   )
 }

@@ -26,7 +26,7 @@ export interface Field {
   /** Includes embedded struct names, as Go's error messages do: `VolumeSource.hostPath`. */
   readonly path: string
   /** Corresponds to `omitempty`, `omitzero`, or neither. */
-  readonly omitted: 'empty' | 'zero' | 'never'
+  readonly omitWhen: 'empty' | 'zero' | 'never'
   readonly type: GoType
 }
 
@@ -78,16 +78,16 @@ const typeCodes: Readonly<Record<string, GoType>> = {
   C: { kind: 'schemaOrTexts' },
 }
 
-const containers: Readonly<Record<string, 'pointer' | 'list' | 'map'>> = {
+const containerCodes: Readonly<Record<string, 'pointer' | 'list' | 'map'>> = {
   '*': 'pointer',
   '[': 'list',
   '{': 'map',
 }
-const omitCodes: Readonly<Record<string, Field['omitted']>> = { '?': 'empty', '~': 'zero', '=': 'never' }
+const omitCodes: Readonly<Record<string, Field['omitWhen']>> = { '?': 'empty', '~': 'zero', '=': 'never' }
 
 function readType(text: string): GoType {
   const head = text.charAt(0)
-  const kind = containers[head]
+  const kind = containerCodes[head]
   if (kind !== undefined) return { kind, element: readType(text.slice(1)) }
   if (head === '(') return { kind: 'struct', name: text.slice(1, -1) }
   if (text.startsWith('s:')) return { kind: 'string', named: text.slice(2) }
@@ -98,13 +98,13 @@ function readType(text: string): GoType {
 
 function readField(text: string): Field {
   const separator = text.search(/[?~=]/)
-  const omitted = omitCodes[text.charAt(separator)]
-  if (omitted === undefined) throw new Error(`invalid field ${text}`)
+  const omitWhen = omitCodes[text.charAt(separator)]
+  if (omitWhen === undefined) throw new Error(`invalid field ${text}`)
   const path = text.slice(0, separator)
   return {
     name: path.slice(path.lastIndexOf('.') + 1),
     path,
-    omitted,
+    omitWhen,
     type: readType(text.slice(separator + 1)),
   }
 }
@@ -148,19 +148,19 @@ export function getStruct(name: string): Struct {
   return struct
 }
 
-const kinds = new Map<string, string>()
+const structNames = new Map<string, string>()
 
 /** Returns undefined if the kind is not built in. */
 export function findStructName(apiVersion: string, kind: string): string | undefined {
-  if (kinds.size === 0) {
+  if (structNames.size === 0) {
     for (const [version, names] of Object.entries(table.kinds)) {
       for (const entry of names.split(' ')) {
         const [name = '', struct = name] = entry.split('=')
-        kinds.set(`${version} ${name}`, struct)
+        structNames.set(`${version} ${name}`, struct)
       }
     }
   }
-  return kinds.get(`${apiVersion} ${kind}`)
+  return structNames.get(`${apiVersion} ${kind}`)
 }
 
 export function listBuiltInKinds(): readonly { readonly apiVersion: string; readonly kind: string }[] {

@@ -6,8 +6,8 @@ it.each([
   ['2026-01-02T03:04:05.678Z', false, '2026-01-02T03:04:05Z'],
   ['2026-01-02T01:04:05+02:00', false, '2026-01-01T23:04:05Z'],
   ['2026-01-02T03:04:05.000006-07:00', true, '2026-01-02T10:04:05.000006Z'],
-])('converts %s to UTC', (text, micro, expected) => {
-  expect(canonicalTime(text, micro)).toBe(expected)
+])('converts %s to UTC', (text, isMicroTime, expected) => {
+  expect(canonicalTime(text, isMicroTime)).toBe(expected)
 })
 
 it("returns null for Go's zero time", () => {
@@ -20,6 +20,6 @@ it.each([
   ['2026-01-02T24:00:00Z', false],
   ['2026-01-02T03:04:05', false],
   ['2026-01-02T03:04:05Z', true],
-])('rejects the invalid time %s', (text, micro) => {
-  expect(canonicalTime(text, micro)).toBeUndefined()
+])('rejects the invalid time %s', (text, isMicroTime) => {
+  expect(canonicalTime(text, isMicroTime)).toBeUndefined()
 })

@@ -68,14 +68,14 @@ export function writeStruct(fields: Fields, struct: Struct, options: WriteOption
 /** Returns undefined if the field is omitted. */
 function writeField(
   value: Value | undefined,
-  { omitted, type }: Field,
+  { omitWhen, type }: Field,
   options: WriteOptions,
 ): Json | undefined {
   if (value !== undefined) {
-    return omitted === 'empty' && isAbsent(value, type) ? undefined : writeValue(value, type, options)
+    return omitWhen === 'empty' && isAbsent(value, type) ? undefined : writeValue(value, type, options)
   }
-  if (omitted === 'zero') return undefined
-  if (omitted === 'empty' && !isStructInGo(type)) return undefined
+  if (omitWhen === 'zero') return undefined
+  if (omitWhen === 'empty' && !isStructInGo(type)) return undefined
   return writeValue(zeroValue(type), type, options)
 }
 

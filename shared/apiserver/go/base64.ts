@@ -1,4 +1,4 @@
-const digit = /[A-Za-z0-9+/]/
+const base64Digit = /[A-Za-z0-9+/]/
 
 function skipNewlines(text: string, offset: number): number {
   let next = offset
@@ -10,14 +10,14 @@ function skipNewlines(text: string, offset: number): number {
 function findErrorOffset(text: string): number | null {
   let offset = 0
   for (;;) {
-    for (let digits = 0; digits < 4; digits++) {
+    for (let digitCount = 0; digitCount < 4; digitCount++) {
       offset = skipNewlines(text, offset)
       const character = text[offset]
-      if (character === undefined) return digits === 0 ? null : offset - digits
+      if (character === undefined) return digitCount === 0 ? null : offset - digitCount
       offset++
-      if (digit.test(character)) continue
-      if (character !== '=' || digits < 2) return offset - 1
-      if (digits === 2) {
+      if (base64Digit.test(character)) continue
+      if (character !== '=' || digitCount < 2) return offset - 1
+      if (digitCount === 2) {
         offset = skipNewlines(text, offset)
         if (text[offset] === undefined) return text.length
         if (text[offset] !== '=') return offset - 1

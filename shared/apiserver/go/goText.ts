@@ -1,6 +1,6 @@
 import { ForeignValue } from '#shared/cel/kubernetes/index.ts'
 import { byteLength, isMapping, isNumeric, type Json, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
-import { quoteGo as quote } from '#shared/text/index.ts'
+import { quoteGo } from '#shared/text/index.ts'
 
 /** Formats values as Go does, to reproduce the API server's messages. */
 
@@ -34,13 +34,13 @@ export function formatGoValue(value: unknown, depth = 0): string {
 export function formatGoLiteral(value: unknown, depth = 0): string {
   if (depth > maxJsonDepth) return '…'
   if (value === null || value === undefined) return 'interface {}(nil)'
-  if (typeof value === 'string') return quote(value)
+  if (typeof value === 'string') return quoteGo(value)
   if (Array.isArray(value))
     return `[]interface {}{${value.map(item => formatGoLiteral(item, depth + 1)).join(', ')}}`
   if (value instanceof ForeignValue) return value.literal
   if (!isMapping(value)) return formatGoValue(value)
   const fields = Object.keys(value).sort(compareUtf8)
-  return `map[string]interface {}{${fields.map(name => `${quote(name)}:${formatGoLiteral(ownValue(value, name), depth + 1)}`).join(', ')}}`
+  return `map[string]interface {}{${fields.map(name => `${quoteGo(name)}:${formatGoLiteral(ownValue(value, name), depth + 1)}`).join(', ')}}`
 }
 
 /** Formats like Go's `%T`. */

@@ -179,15 +179,15 @@ describe('mergeApplyConfiguration', () => {
 })
 
 describe('deeply nested objects', () => {
-  let deep: unknown = 'x'
-  for (let level = 0; level < 20_000; level += 1) deep = { a: deep }
+  let deepObject: unknown = 'x'
+  for (let level = 0; level < 20_000; level += 1) deepObject = { a: deepObject }
 
   it('do not overflow the stack', () => {
-    const live = { ...typeMeta, metadata: deep, spec: { schemaless: deep } } as never
+    const live = { ...typeMeta, metadata: deepObject, spec: { schemaless: deepObject } } as never
     expect(applyJsonPatch(live, [{ op: 'copy', from: '/spec', path: '/copied' }]).type).toBe('patched')
     const schema = { root: 'Deployment', schemas }
-    expect(mergeApplyConfiguration(live, { spec: { schemaless: deep } } as never, schema)).toBeDefined()
-    expect(isEqual({ a: deep }, { a: JSON.parse('{"a":1}') })).toBe(false)
+    expect(mergeApplyConfiguration(live, { spec: { schemaless: deepObject } } as never, schema)).toBeDefined()
+    expect(isEqual({ a: deepObject }, { a: JSON.parse('{"a":1}') })).toBe(false)
   })
 })
 

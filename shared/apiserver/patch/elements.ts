@@ -1,7 +1,7 @@
 import { compareUtf8, formatGoNumber, goJson } from '#shared/apiserver/go/index.ts'
 import { ForeignValue } from '#shared/cel/kubernetes/index.ts'
 import { isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
-import { quoteGo as quote } from '#shared/text/index.ts'
+import { quoteGo } from '#shared/text/index.ts'
 import type { ListShape } from './shapes.ts'
 
 /** Identifies an element of an associative list. */
@@ -35,7 +35,7 @@ function getMapListKey(list: ListShape, element: unknown): ElementKey | string {
     }
   }
   if (values.length === 0)
-    return `associative list with keys has an element that omits all key fields [${list.keys.map(quote).join(' ')}] (and doesn't have default values for any key fields)`
+    return `associative list with keys has an element that omits all key fields [${list.keys.map(quoteGo).join(' ')}] (and doesn't have default values for any key fields)`
   values.sort(([a], [b]) => compareUtf8(a, b))
   return {
     identity: JSON.stringify(values.map(([name, value]) => [name, goJson(value)])),
@@ -58,7 +58,7 @@ function getSetKey(element: unknown): ElementKey | string {
 function formatValue(value: unknown, depth = 0): string {
   if (depth > maxJsonDepth) return '…'
   if (value === null || value === undefined) return 'null'
-  if (typeof value === 'string') return quote(value)
+  if (typeof value === 'string') return quoteGo(value)
   if (typeof value === 'number' || typeof value === 'bigint') return formatGoNumber(value)
   if (Array.isArray(value)) return `[${value.map(item => formatValue(item, depth + 1)).join(',')}]`
   if (!isMapping(value)) return String(value)

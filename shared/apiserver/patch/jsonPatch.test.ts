@@ -46,7 +46,11 @@ describe('applyJsonPatch', () => {
   })
 
   it.each([
-    ['the index "-" appends', { op: 'add', path: '/spec/containers/-', value: 'c' }, [{ name: 'a' }, { name: 'b' }, 'c']],
+    [
+      'the index "-" appends',
+      { op: 'add', path: '/spec/containers/-', value: 'c' },
+      [{ name: 'a' }, { name: 'b' }, 'c'],
+    ],
     [
       'an index inserts',
       { op: 'add', path: '/spec/containers/0', value: 'c' },
@@ -102,9 +106,9 @@ describe('applyJsonPatch', () => {
   })
 
   it('enforces the copy size limit', () => {
-    const big = { a: 'x'.repeat(1024 * 1024) }
+    const largeDocument = { a: 'x'.repeat(1024 * 1024) }
     const copies = [1, 2, 3].map(number => ({ op: 'copy', from: '/a', path: `/b${number}` }))
-    expect(applyPatch(copies, big)).toMatch(
+    expect(applyPatch(copies, largeDocument)).toMatch(
       /^Unable to complete the copy, the accumulated size increase of copy is \d+, exceeding the limit 3145728$/,
     )
   })

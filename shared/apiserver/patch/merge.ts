@@ -62,20 +62,20 @@ export function pairListItems<Item>(live: KeyedItems<Item>, applied: KeyedItems<
   const liveItems = new Map<string, Item | null>()
   for (const [key, item] of live) liveItems.set(key, liveItems.has(key) ? null : item)
   const appliedKeys = new Set(applied.map(([key]) => key))
-  const shared = [...appliedKeys].filter(key => liveItems.has(key))
+  const sharedKeys = [...appliedKeys].filter(key => liveItems.has(key))
   const pairs: [live: Item | null | undefined, applied?: Item][] = []
-  let [next, nextShared] = [0, 0]
+  let [nextApplied, nextShared] = [0, 0]
   const emitAppliedUpTo = (lastKey?: string): void => {
-    for (let entry = applied[next++]; entry !== undefined; entry = applied[next++]) {
+    for (let entry = applied[nextApplied++]; entry !== undefined; entry = applied[nextApplied++]) {
       pairs.push([liveItems.get(entry[0]), entry[1]])
       if (entry[0] === lastKey) return
     }
   }
   for (const [key, item] of live) {
     if (!appliedKeys.has(key)) pairs.push([item])
-    else if (key === shared[nextShared]) emitAppliedUpTo(shared[nextShared++])
+    else if (key === sharedKeys[nextShared]) emitAppliedUpTo(sharedKeys[nextShared++])
     // As upstream does, emit one applied item for each live duplicate after the last shared item.
-    else if (nextShared === shared.length) emitAppliedUpTo(applied[next]?.[0])
+    else if (nextShared === sharedKeys.length) emitAppliedUpTo(applied[nextApplied]?.[0])
   }
   emitAppliedUpTo()
   return pairs

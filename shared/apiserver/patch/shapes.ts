@@ -32,22 +32,22 @@ export interface FieldShape {
 }
 
 /** A schemaless value that is merged atomically. */
-const untyped: Shape = {
+const untypedShape: Shape = {
   scalar: 'untyped',
-  list: { isAtomic: true, keys: [], element: () => untyped },
-  map: { isAtomic: true, field: () => undefined, rest: () => untyped },
+  list: { isAtomic: true, keys: [], element: () => untypedShape },
+  map: { isAtomic: true, field: () => undefined, rest: () => untypedShape },
 }
 
 /** A schemaless value whose lists are atomic and whose objects are merged by field. */
-const deduced: Shape = {
+const deducedShape: Shape = {
   scalar: 'untyped',
-  list: { isAtomic: true, keys: [], element: () => untyped },
-  map: { isAtomic: false, field: () => undefined, rest: () => deduced },
+  list: { isAtomic: true, keys: [], element: () => untypedShape },
+  map: { isAtomic: false, field: () => undefined, rest: () => deducedShape },
 }
 
 const specialShapes: ReadonlyMap<string, Shape> = new Map([
   ['io.k8s.apimachinery.pkg.api.resource.Quantity', { scalar: 'untyped', list: null, map: null }],
-  ['io.k8s.apimachinery.pkg.runtime.RawExtension', untyped],
+  ['io.k8s.apimachinery.pkg.runtime.RawExtension', untypedShape],
 ])
 
 /**
@@ -78,8 +78,8 @@ export class Shapes {
   #read(schema: Fields, parentPreservesUnknown: boolean): Shape {
     const preserveUnknown =
       parentPreservesUnknown || ownValue(schema, 'x-kubernetes-preserve-unknown-fields') === true
-    const declared = ownValue(schema, 'type')
-    const type = Array.isArray(declared) ? declared[0] : declared
+    const rawType = ownValue(schema, 'type')
+    const type = Array.isArray(rawType) ? rawType[0] : rawType
     switch (type) {
       case undefined:
       case '':
@@ -110,17 +110,17 @@ export class Shapes {
   #readList(schema: Fields, preserveUnknown: boolean): ListShape {
     const items = ownValue(schema, 'items')
     return {
-      ...listRelationship(schema),
-      element: isMapping(items) ? once(() => this.#resolve(items, preserveUnknown)) : () => untyped,
+      ...readListType(schema),
+      element: isMapping(items) ? once(() => this.#resolve(items, preserveUnknown)) : () => untypedShape,
     }
   }
 
   #readMap(schema: Fields, preserveUnknown: boolean): MapShape {
     const properties = ownValue(schema, 'properties')
-    const declared = isMapping(properties) ? properties : {}
+    const fieldSchemas = isMapping(properties) ? properties : {}
     const fieldCache = new Map<string, FieldShape | undefined>()
     const read = (name: string): FieldShape | undefined => {
-      const member = ownValue(declared, name)
+      const member = ownValue(fieldSchemas, name)
       return isMapping(member)
         ? { shape: once(() => this.#resolve(member, preserveUnknown)), default: ownValue(member, 'default') }
         : undefined
@@ -131,7 +131,7 @@ export class Shapes {
         if (!fieldCache.has(name)) fieldCache.set(name, read(name))
         return fieldCache.get(name)
       },
-      rest: this.#readAdditional(schema, preserveUnknown, Object.keys(declared).length === 0),
+      rest: this.#readAdditional(schema, preserveUnknown, Object.keys(fieldSchemas).length === 0),
     }
   }
 
@@ -142,9 +142,9 @@ export class Shapes {
   ): (() => Shape | null) | undefined {
     const additional = ownValue(schema, 'additionalProperties')
     if (isMapping(additional)) return once(() => this.#resolve(additional, preserveUnknown))
-    if (additional === true) return () => deduced
+    if (additional === true) return () => deducedShape
     if (additional === false) return undefined
-    return preserveUnknown || hasNoProperties ? () => deduced : undefined
+    return preserveUnknown || hasNoProperties ? () => deducedShape : undefined
   }
 
   /** Resolves a reference, applying the referring schema's `x-kubernetes-map-type` override. */
@@ -152,15 +152,15 @@ export class Shapes {
     const name = referenceOf(schema)?.split('/').at(-1)
     if (!name) return this.#read(schema, preserveUnknown)
     const shape = this.get(name)
-    const relationship = ownValue(schema, 'x-kubernetes-map-type')
-    if (shape === null || (relationship !== 'atomic' && relationship !== 'granular')) return shape
-    const isAtomic = relationship === 'atomic'
+    const mapType = ownValue(schema, 'x-kubernetes-map-type')
+    if (shape === null || (mapType !== 'atomic' && mapType !== 'granular')) return shape
+    const isAtomic = mapType === 'atomic'
     if (shape.map !== null) return { ...shape, map: { ...shape.map, isAtomic } }
     return shape.list === null ? null : { ...shape, list: { ...shape.list, isAtomic } }
   }
 }
 
-function listRelationship(schema: Fields): Pick<ListShape, 'isAtomic' | 'keys'> {
+function readListType(schema: Fields): Pick<ListShape, 'isAtomic' | 'keys'> {
   const type = ownValue(schema, 'x-kubernetes-list-type')
   if (type === 'set') return { isAtomic: false, keys: [] }
   if (type === 'map') {

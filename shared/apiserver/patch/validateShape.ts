@@ -81,15 +81,15 @@ function validateList(
   for (const [index, element] of value.entries()) {
     let childPath = `[${index}]`
     if (!list.isAtomic) {
-      const name = getElementKey(list, element)
-      if (typeof name === 'string') {
-        errors.push({ path, message: `element ${index}: ${name}` })
+      const key = getElementKey(list, element)
+      if (typeof key === 'string') {
+        errors.push({ path, message: `element ${index}: ${key}` })
         break
       }
-      if (seen.has(name.identity) && !options.allowDuplicates)
-        errors.push({ path, message: `duplicate entries for key ${name.text}` })
-      seen.add(name.identity)
-      childPath = name.text
+      if (seen.has(key.identity) && !options.allowDuplicates)
+        errors.push({ path, message: `duplicate entries for key ${key.text}` })
+      seen.add(key.identity)
+      childPath = key.text
     }
     errors.push(...validateShape(list.element(), element, options, path + childPath, depth))
   }

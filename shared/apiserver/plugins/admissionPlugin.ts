@@ -92,7 +92,7 @@ export class PluginRun {
     return this.request.operation === 'CREATE' && isRequestFor(this.request, resource, group)
   }
 
-  updates(resource: string): boolean {
+  isUpdate(resource: string): boolean {
     return this.request.operation === 'UPDATE' && isRequestFor(this.request, resource)
   }
 
@@ -124,7 +124,7 @@ export class PluginRun {
   }
 
   /** Records an unknown step because required objects are loading or unreadable. */
-  unknown({ reason, error }: UnknownLookup, details?: StepDetails): PluginResult {
+  markUnknown({ reason, error }: UnknownLookup, details?: StepDetails): PluginResult {
     if (error !== undefined) this.set({ gaps: [error] })
     return this.step('unknown', reason, details)
   }
@@ -136,9 +136,9 @@ export class PluginRun {
 
   /** Records an unknown step and returns null if the list may be incomplete. */
   list(kind: GroupVersionKind, namespace: string, details?: StepDetails): readonly KubeObject[] | null {
-    const found = listObjects(this.cluster, kind, namespace)
-    const missing = checkIncomplete(found)
-    if (missing !== null) this.unknown(missing, details)
-    return found.state === 'known' && missing === null ? found.items : null
+    const lookup = listObjects(this.cluster, kind, namespace)
+    const failedLookup = checkIncomplete(lookup)
+    if (failedLookup !== null) this.markUnknown(failedLookup, details)
+    return lookup.state === 'known' && failedLookup === null ? lookup.items : null
   }
 }

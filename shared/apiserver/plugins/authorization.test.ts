@@ -3,7 +3,7 @@ import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types
 import { createClusterState, createRequest, unreadable } from '#test/support/admission/pluginCluster.ts'
 import { authorize, getAuthorizationChecks, getAuthorizationStep } from './authorization.ts'
 
-const deployment = (overrides: Partial<TraceRequest> = {}): TraceRequest =>
+const deploymentRequest = (overrides: Partial<TraceRequest> = {}): TraceRequest =>
   createRequest(
     { metadata: { name: 'x' } },
     {
@@ -20,30 +20,38 @@ const namespace: Partial<TraceRequest> = {
 
 describe('authorization checks for a request', () => {
   it.each([
-    ['a POST has no name', deployment(), [['create', '', 'shop']]],
+    ['a POST has no name', deploymentRequest(), [['create', '', 'shop']]],
     [
       'a POST to a subresource includes the name',
-      deployment({ subresource: 'x' }),
+      deploymentRequest({ subresource: 'x' }),
       [['create', 'x', 'shop']],
     ],
-    ['a PUT includes the name', deployment({ operation: 'UPDATE', verb: 'update' }), [['update', 'x', 'shop']]],
+    [
+      'a PUT includes the name',
+      deploymentRequest({ operation: 'UPDATE', verb: 'update' }),
+      [['update', 'x', 'shop']],
+    ],
     [
       'deletecollection has no name',
-      deployment({ operation: 'DELETE', verb: 'deletecollection' }),
+      deploymentRequest({ operation: 'DELETE', verb: 'deletecollection' }),
       [['deletecollection', '', 'shop']],
     ],
     [
       'an apply that creates needs patch and create',
-      deployment({ verb: 'patch' }),
+      deploymentRequest({ verb: 'patch' }),
       [
         ['patch', 'x', 'shop'],
         ['create', 'x', 'shop'],
       ],
     ],
-    ['creating a Namespace is cluster-scoped', deployment({ ...namespace, namespace: 'x' }), [['create', '', '']]],
+    [
+      'creating a Namespace is cluster-scoped',
+      deploymentRequest({ ...namespace, namespace: 'x' }),
+      [['create', '', '']],
+    ],
     [
       'deleting a Namespace is checked in that namespace',
-      deployment({ ...namespace, namespace: 'x', operation: 'DELETE', verb: 'delete' }),
+      deploymentRequest({ ...namespace, namespace: 'x', operation: 'DELETE', verb: 'delete' }),
       [['delete', 'x', 'x']],
     ],
   ])('%s', (_, request, expected) => {
@@ -63,27 +71,27 @@ describe('authorize', () => {
   it.each([
     [
       'a namespaced resource',
-      deployment(),
+      deploymentRequest(),
       'deployments.apps is forbidden: User "ada" cannot create resource "deployments" in API group "apps" in the namespace "shop"',
     ],
     [
       'a named object',
-      deployment({ operation: 'UPDATE', verb: 'update' }),
+      deploymentRequest({ operation: 'UPDATE', verb: 'update' }),
       'deployments.apps "x" is forbidden: User "ada" cannot update resource "deployments" in API group "apps" in the namespace "shop"',
     ],
     [
       'a subresource',
-      deployment({ operation: 'UPDATE', verb: 'patch', subresource: 'scale' }),
+      deploymentRequest({ operation: 'UPDATE', verb: 'patch', subresource: 'scale' }),
       'deployments.apps "x" is forbidden: User "ada" cannot patch resource "deployments/scale" in API group "apps" in the namespace "shop"',
     ],
     [
       'a cluster-scoped resource',
-      deployment({ ...namespace, namespace: 'x' }),
+      deploymentRequest({ ...namespace, namespace: 'x' }),
       'namespaces is forbidden: User "ada" cannot create resource "namespaces" in API group "" at the cluster scope',
     ],
     [
       'a username with HTML characters',
-      deployment({ user: { username: 'a<b>&', groups: [] } }),
+      deploymentRequest({ user: { username: 'a<b>&', groups: [] } }),
       'deployments.apps is forbidden: User "a&lt;b&gt;&amp;" cannot create resource "deployments" in API group "apps" in the namespace "shop"',
     ],
   ])('returns the API server’s denial message for %s', (_, request, message) => {
@@ -94,20 +102,20 @@ describe('authorize', () => {
 
   it('prefers an access review over RBAC and reports the source', () => {
     expect(
-      getAuthorizationStep(deployment(), clusterWithReview('allow', 'RBAC: allowed by …')),
+      getAuthorizationStep(deploymentRequest(), clusterWithReview('allow', 'RBAC: allowed by …')),
     ).toMatchObject({
       kind: 'SubjectAccessReview',
       outcome: 'passed',
       certainty: 'observed',
     })
-    const result = authorize(deployment(), clusterWithReview('noOpinion', 'RBAC: role "r" not found'))
+    const result = authorize(deploymentRequest(), clusterWithReview('noOpinion', 'RBAC: role "r" not found'))
     expect(result.denied?.message).toMatch(/in the namespace "shop": RBAC: role "r" not found$/)
     expect(result.assumptions).toEqual([])
   })
 
   it('describes what the user can or cannot do', () => {
     const action = 'create deployments.apps in namespace shop'
-    const reasonFor = (cluster: ClusterState) => getAuthorizationStep(deployment(), cluster).reason
+    const reasonFor = (cluster: ClusterState) => getAuthorizationStep(deploymentRequest(), cluster).reason
     expect(reasonFor(clusterWithReview('allow', ''))).toContain(
       ` can ${action}. Allowed by an access review.`,
     )
@@ -117,7 +125,7 @@ describe('authorize', () => {
   })
 
   it('is unknown for an unidentified user without an access review', () => {
-    const request = deployment({ user: { username: '', groups: ['system:authenticated'] } })
+    const request = deploymentRequest({ user: { username: '', groups: ['system:authenticated'] } })
     const step = getAuthorizationStep(request, createClusterState())
     expect(step).toMatchObject({ outcome: 'unknown', certainty: 'unknown', access: { user: 'current user' } })
     expect(step.reason).toMatch(/did not identify the user/)
@@ -126,7 +134,7 @@ describe('authorize', () => {
 
   it('is unknown if roles are unreadable', () => {
     const cluster = createClusterState(['ClusterRoleBinding', unreadable('clusterrolebindings')])
-    const result = authorize(deployment(), cluster)
+    const result = authorize(deploymentRequest(), cluster)
     expect(result.denied).toBeUndefined()
     expect(result.steps).toMatchObject([{ outcome: 'unknown', certainty: 'unknown' }])
     expect(result.gaps).toMatchObject([{ resource: 'clusterrolebindings' }])
@@ -134,7 +142,9 @@ describe('authorize', () => {
 
   it('does not deny a kubelet based on RBAC alone', () => {
     const kubelet = { username: 'system:node:n1', groups: ['system:nodes'] }
-    expect(getAuthorizationStep(deployment({ user: kubelet }), createClusterState()).outcome).toBe('unknown')
+    expect(getAuthorizationStep(deploymentRequest({ user: kubelet }), createClusterState()).outcome).toBe(
+      'unknown',
+    )
   })
 
   it('denies an apply if the user can patch but not create', () => {
@@ -142,7 +152,7 @@ describe('authorize', () => {
       ...createClusterState(),
       authorize: ({ verb }) => ({ decision: verb === 'patch' ? 'allow' : 'noOpinion', reason: '' }),
     }
-    const { steps, denied } = authorize(deployment({ verb: 'patch' }), cluster)
+    const { steps, denied } = authorize(deploymentRequest({ verb: 'patch' }), cluster)
     expect(steps.map(step => step.outcome)).toEqual(['passed', 'denied'])
     expect(denied?.message).toMatch(/^deployments.apps "x" is forbidden: User "ada" cannot create/)
   })

@@ -111,9 +111,9 @@ export function authorize(request: TraceRequest, cluster: ClusterState): PluginR
 /** Returns the deciding step from `authorize`. */
 export function getAuthorizationStep(request: TraceRequest, cluster: ClusterState): TraceStep {
   const { steps } = authorize(request, cluster)
-  const decisive = steps.find(step => step.outcome !== 'passed') ?? steps[0]
-  if (decisive === undefined) throw new Error('A request needs at least one authorization check.')
-  return decisive
+  const decidingStep = steps.find(step => step.outcome !== 'passed') ?? steps[0]
+  if (decidingStep === undefined) throw new Error('A request needs at least one authorization check.')
+  return decidingStep
 }
 
 interface AccessDecision {
@@ -127,18 +127,18 @@ interface AccessDecision {
 function checkAccess(attributes: AuthorizationQuery, cluster: ClusterState): AccessDecision {
   const review = cluster.authorize(attributes)
   if (review !== undefined) return { result: review, isLocal: false, gaps: [], unknownReason: '' }
-  const local = decideByRbac(cluster, attributes)
+  const rbacDecision = decideByRbac(cluster, attributes)
   const { username, groups } = attributes.subject
   if (username === '') {
     const reason = 'The API server did not identify the user, and the access review returned no result.'
     return { result: undefined, isLocal: true, gaps: [], unknownReason: reason }
   }
   const isNode = username.startsWith('system:node:') && groups.includes('system:nodes')
-  if (isNode && local.result?.decision === 'noOpinion') {
+  if (isNode && rbacDecision.result?.decision === 'noOpinion') {
     const reason = 'No RBAC role allows this action, and the Node authorizer’s decision cannot be predicted.'
     return { result: undefined, isLocal: true, gaps: [], unknownReason: reason }
   }
-  return { ...local, isLocal: true }
+  return { ...rbacDecision, isLocal: true }
 }
 
 function toStep(attributes: AuthorizationQuery, decision: AccessDecision): TraceStep {
@@ -187,8 +187,8 @@ function describeAllowed(result: AuthorizationResult, isLocal: boolean): string 
 function formatTarget(attributes: AuthorizationQuery): string {
   if (attributes.kind === 'path') return attributes.path
   const { group, resource, subresource, namespace, name } = attributes.resource
-  const combined = subresource === '' ? resource : `${resource}/${subresource}`
-  const qualified = group === '' ? combined : `${combined}.${group}`
+  const resourcePath = subresource === '' ? resource : `${resource}/${subresource}`
+  const qualified = group === '' ? resourcePath : `${resourcePath}.${group}`
   const nameSuffix = name === '' ? '' : ` "${name}"`
   return `${qualified}${nameSuffix}${namespace === '' ? '' : ` in namespace ${namespace}`}`
 }
@@ -205,9 +205,9 @@ function createForbiddenStatus(attributes: AuthorizationQuery, result: Authoriza
     return { code: 403, reason: 'Forbidden', message: `forbidden: ${escapeHtml(text)}${reasonSuffix}` }
   }
   const { group, resource, subresource, namespace, name } = attributes.resource
-  const combined = JSON.stringify(subresource === '' ? resource : `${resource}/${subresource}`)
+  const resourcePath = JSON.stringify(subresource === '' ? resource : `${resource}/${subresource}`)
   const scope = namespace === '' ? 'at the cluster scope' : `in the namespace ${JSON.stringify(namespace)}`
-  const text = `User ${user} cannot ${attributes.verb} resource ${combined} in API group ${JSON.stringify(group)} ${scope}`
+  const text = `User ${user} cannot ${attributes.verb} resource ${resourcePath} in API group ${JSON.stringify(group)} ${scope}`
   return forbidden({ group, resource }, name, `${escapeHtml(text)}${reasonSuffix}`)
 }
 

@@ -3,7 +3,7 @@ import { createClusterState, createRequest } from '#test/support/admission/plugi
 import { finalPlugins, mutatingPlugins, validatingPlugins } from './chain.ts'
 import { getPluginAssumptions } from './unsimulatedPlugins.ts'
 
-const order = [
+const serverOrder = [
   'RBAC',
   ...['NamespaceLifecycle', 'LimitRanger', 'ServiceAccount', 'TaintNodesByCondition', 'PodSecurity'],
   ...['Priority', 'DefaultTolerationSeconds', 'DefaultStorageClass', 'StorageObjectInUseProtection'],
@@ -16,7 +16,7 @@ describe('admission plugin chain', () => {
     ['validating', validatingPlugins],
     ['final', finalPlugins],
   ])('runs %s plugins in API server order', (_, plugins) => {
-    const positions = plugins.map(plugin => order.indexOf(plugin.name))
+    const positions = plugins.map(plugin => serverOrder.indexOf(plugin.name))
     expect(positions).not.toContain(-1)
     expect(positions).toEqual(positions.toSorted((a, b) => a - b))
   })
@@ -30,7 +30,7 @@ describe('admission plugin chain', () => {
       { metadata: { labels: [] }, spec: { containers: [null, 1, []], volumes: {} } },
     ],
   ])('does not throw on %s', (_, object) => {
-    const all = [...mutatingPlugins, ...validatingPlugins, ...finalPlugins]
+    const allPlugins = [...mutatingPlugins, ...validatingPlugins, ...finalPlugins]
     const resources = [
       ['', 'pods'],
       ['', 'nodes'],
@@ -53,7 +53,8 @@ describe('admission plugin chain', () => {
           {},
           { operation, resource: { group, version: 'v1', resource }, object, oldObject: object },
         )
-        for (const plugin of all) expect(plugin.run(request, object, cluster).steps).toBeInstanceOf(Array)
+        for (const plugin of allPlugins)
+          expect(plugin.run(request, object, cluster).steps).toBeInstanceOf(Array)
       }
     }
   })

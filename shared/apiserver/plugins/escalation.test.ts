@@ -15,7 +15,7 @@ const writeRequest = (resource: string, object: JsonObject, overrides: Partial<T
       ...overrides,
     },
   )
-const role = (rules: readonly JsonObject[], overrides: Partial<TraceRequest> = {}) =>
+const roleRequest = (rules: readonly JsonObject[], overrides: Partial<TraceRequest> = {}) =>
   writeRequest('roles', { rules }, overrides)
 const rule = (
   verbs: readonly string[],
@@ -89,21 +89,21 @@ describe('privilege escalation prevention', () => {
     ],
     ['allows an empty role', [], [], undefined],
   ])('%s', (_, userRules, grantedRules, expected) => {
-    expect(run(role(grantedRules), clusterGranting(...userRules)).denied?.message).toBe(
+    expect(run(roleRequest(grantedRules), clusterGranting(...userRules)).denied?.message).toBe(
       expected === undefined ? undefined : escalationMessage(expected),
     )
   })
 
   it('checks the role of a binding unless the user has the bind verb', () => {
-    const bind = (kind: string, name: string) =>
+    const bindingRequest = (kind: string, name: string) =>
       writeRequest('rolebindings', { roleRef: { apiGroup: group, kind, name } })
-    expect(run(bind('ClusterRole', 'view')).denied).toBeUndefined()
-    expect(run(bind('ClusterRole', 'view'), clusterGranting()).denied?.message).toMatch(
+    expect(run(bindingRequest('ClusterRole', 'view')).denied).toBeUndefined()
+    expect(run(bindingRequest('ClusterRole', 'view'), clusterGranting()).denied?.message).toMatch(
       /^rolebindings.*Verbs:\["get"\]\}$/s,
     )
     const bindRule = rule(['bind'], ['clusterroles'], { apiGroups: [group], resourceNames: ['view'] })
-    expect(run(bind('ClusterRole', 'view'), clusterGranting(bindRule)).denied).toBeUndefined()
-    expect(run(bind('Role', 'missing')).denied).toEqual({
+    expect(run(bindingRequest('ClusterRole', 'view'), clusterGranting(bindRule)).denied).toBeUndefined()
+    expect(run(bindingRequest('Role', 'missing')).denied).toEqual({
       code: 404,
       reason: 'NotFound',
       message: 'rolebindings.rbac.authorization.k8s.io "missing" not found',
@@ -120,12 +120,12 @@ describe('privilege escalation prevention', () => {
   it.each<[string, TraceRequest]>([
     [
       'members of system:masters',
-      role([rule(['*'], ['*'])], { user: { username: 'root', groups: ['system:masters'] } }),
+      roleRequest([rule(['*'], ['*'])], { user: { username: 'root', groups: ['system:masters'] } }),
     ],
-    ['a delete', role([rule(['*'], ['*'])], { operation: 'DELETE' })],
+    ['a delete', roleRequest([rule(['*'], ['*'])], { operation: 'DELETE' })],
     [
       'a change to garbage collection metadata only',
-      role([rule(['*'], ['*'])], {
+      roleRequest([rule(['*'], ['*'])], {
         operation: 'UPDATE',
         oldObject: { metadata: { name: 'new', finalizers: ['x'] }, rules: [rule(['*'], ['*'])] },
       }),
@@ -137,7 +137,7 @@ describe('privilege escalation prevention', () => {
 
   it('is unknown if roles are unreadable', () => {
     const cluster = createClusterState(['ClusterRoleBinding', unreadable('clusterrolebindings')])
-    expect(run(role([rule(['get'], ['pods'])]), cluster)).toMatchObject({
+    expect(run(roleRequest([rule(['get'], ['pods'])]), cluster)).toMatchObject({
       steps: [{ outcome: 'unknown' }],
       gaps: [{ resource: 'clusterrolebindings' }],
     })

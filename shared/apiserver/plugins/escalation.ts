@@ -4,7 +4,7 @@ import {
   authorizeRequest,
   findUncoveredRules,
   quotedList,
-  referencedRules,
+  resolveRoleRef,
   resolveUserRules,
   type UserRules,
 } from '#shared/rbac/userRules.ts'
@@ -34,8 +34,8 @@ export const escalation = defineWritePlugin('RBAC', run => {
 
 /** Updates that change only garbage collection metadata are exempt. */
 function isOnlyMutatingGcFields(object: JsonObject, old: JsonObject): boolean {
-  const cleared = { ownerReferences: null, finalizers: null, managedFields: null }
-  const clear = (value: JsonObject) => ({ ...value, metadata: { ...objectOf(value.metadata), ...cleared } })
+  const gcFields = { ownerReferences: null, finalizers: null, managedFields: null }
+  const clear = (value: JsonObject) => ({ ...value, metadata: { ...objectOf(value.metadata), ...gcFields } })
   return isEqual(clear(object), clear(old))
 }
 
@@ -48,8 +48,8 @@ function checkAccess(
   verb: string,
   target: { readonly group: string; readonly resource: string; readonly name: string },
 ) {
-  const rest = { subresource: '', namespace: request.namespace, fieldSelector: '', labelSelector: '' }
-  const resource = { ...target, ...rest }
+  const scope = { subresource: '', namespace: request.namespace, fieldSelector: '', labelSelector: '' }
+  const resource = { ...target, ...scope }
   return authorizeRequest(cluster, { kind: 'resource', subject: request.user, verb, resource })?.decision
 }
 
@@ -66,7 +66,7 @@ function checkRole(run: PluginRun): PluginResult {
   const isAggregated =
     resource === 'clusterroles' && [object, request.oldObject].some(role => isSet(role, 'aggregationRule'))
   if (isAggregated && findUncoveredRules(userRules.rules, fullAccessRules).length > 0) {
-    if (userRules.failedLookup !== null) return run.unknown(userRules.failedLookup)
+    if (userRules.failedLookup !== null) return run.markUnknown(userRules.failedLookup)
     const message = 'must have cluster-admin privileges to use the aggregationRule'
     return run.forbid(message, { field: 'aggregationRule' })
   }
@@ -81,8 +81,8 @@ function checkBinding(run: PluginRun): PluginResult {
   const decision = checkAccess(run, 'bind', { group: stringOf(reference.apiGroup), resource, name })
   if (decision === 'allow')
     return run.step('passed', `${user.username} has the "bind" permission for role ${name}.`, { name })
-  const role = referencedRules(run.cluster, reference, namespace, formatGroupResource(run.request.resource))
-  if (role.state === 'unknown') return run.unknown(role, { name })
+  const role = resolveRoleRef(run.cluster, reference, namespace, formatGroupResource(run.request.resource))
+  if (role.state === 'unknown') return run.markUnknown(role, { name })
   if (role.state === 'absent') {
     const status = { code: 404, reason: 'NotFound', message: role.message }
     return run.deny(status, `Role ${name} does not exist.`, { name, field: 'roleRef' })
@@ -102,7 +102,7 @@ function confirmNoEscalation(
 ): PluginResult | null {
   const uncoveredRules = findUncoveredRules(userRules.rules, grantedRules)
   if (uncoveredRules.length === 0) return null
-  if (userRules.failedLookup !== null) return run.unknown(userRules.failedLookup)
+  if (userRules.failedLookup !== null) return run.markUnknown(userRules.failedLookup)
   if (isUncertain)
     return run.step('unknown', 'Cannot determine whether the user may grant these permissions.')
   const { username, groups } = run.request.user

@@ -15,11 +15,11 @@ function resourceQuery(verb: string, overrides: Partial<ResourceAttributes> = {}
   }
 }
 
-const pathQuery = (text: string): AuthorizationQuery => ({
+const pathQuery = (path: string): AuthorizationQuery => ({
   kind: 'path',
   subject: ada,
   verb: 'get',
-  path: text,
+  path,
 })
 
 describe('ruleAllows', () => {
@@ -37,12 +37,32 @@ describe('ruleAllows', () => {
     ['* matches any group', rule(['pods'], { apiGroups: ['*'] }), resourceQuery('get'), true],
     ['* matches subresources', rule(['*']), resourceQuery('get', { subresource: 'log' }), true],
     ['pods does not match subresources', rule(['pods']), resourceQuery('get', { subresource: 'log' }), false],
-    ['pods/log matches the log subresource', rule(['pods/log']), resourceQuery('get', { subresource: 'log' }), true],
+    [
+      'pods/log matches the log subresource',
+      rule(['pods/log']),
+      resourceQuery('get', { subresource: 'log' }),
+      true,
+    ],
     ['pods/* is not a wildcard', rule(['pods/*']), resourceQuery('get', { subresource: 'log' }), false],
-    ['*/log matches the log subresource', rule(['*/log']), resourceQuery('get', { subresource: 'log' }), true],
+    [
+      '*/log matches the log subresource',
+      rule(['*/log']),
+      resourceQuery('get', { subresource: 'log' }),
+      true,
+    ],
     ['*/log does not match the main resource', rule(['*/log']), resourceQuery('get'), false],
-    ['a listed name matches', rule(['pods'], { resourceNames: ['a'] }), resourceQuery('get', { name: 'a' }), true],
-    ['another name does not match', rule(['pods'], { resourceNames: ['a'] }), resourceQuery('get', { name: 'b' }), false],
+    [
+      'a listed name matches',
+      rule(['pods'], { resourceNames: ['a'] }),
+      resourceQuery('get', { name: 'a' }),
+      true,
+    ],
+    [
+      'another name does not match',
+      rule(['pods'], { resourceNames: ['a'] }),
+      resourceQuery('get', { name: 'b' }),
+      false,
+    ],
     [
       'resourceNames does not match an unnamed request',
       rule(['pods'], { resourceNames: ['a'] }),
@@ -57,11 +77,21 @@ describe('ruleAllows', () => {
     ],
     ['a resource rule does not match paths', rule(['*']), pathQuery('/healthz'), false],
     ['* matches any path', { verbs: ['get'], nonResourceURLs: ['*'] }, pathQuery('/healthz'), true],
-    ['/api/* matches paths under /api/', { verbs: ['get'], nonResourceURLs: ['/api/*'] }, pathQuery('/api/v1'), true],
+    [
+      '/api/* matches paths under /api/',
+      { verbs: ['get'], nonResourceURLs: ['/api/*'] },
+      pathQuery('/api/v1'),
+      true,
+    ],
     ['/api/* does not match /api', { verbs: ['get'], nonResourceURLs: ['/api/*'] }, pathQuery('/api'), false],
-    ['a malformed rule does not match', { verbs: 'get', apiGroups: [1], resources: null }, resourceQuery('get'), false],
-  ])('%s', (_, policyRule, query, allowed) => {
-    expect(ruleAllows(policyRule, query)).toBe(allowed)
+    [
+      'a malformed rule does not match',
+      { verbs: 'get', apiGroups: [1], resources: null },
+      resourceQuery('get'),
+      false,
+    ],
+  ])('%s', (_, policyRule, query, isAllowed) => {
+    expect(ruleAllows(policyRule, query)).toBe(isAllowed)
   })
 })
 
@@ -93,22 +123,24 @@ describe('roles and bindings', () => {
       },
       decidedBy: { kind: 'ClusterRoleBinding', name: 'devs-view', field: 'subjects[1]' },
     })
-    const onlyRole = createClusterState(
+    const roleOnlyCluster = createClusterState(
       ['Role', [role('r', getPodsRule, 'shop')]],
       ['RoleBinding', [binding('x', 'Role', 'r', user, 'shop')]],
     )
-    expect(authorizerFromRbac(onlyRole)(resourceQuery('get'))).toEqual({
+    expect(authorizerFromRbac(roleOnlyCluster)(resourceQuery('get'))).toEqual({
       decision: 'allow',
       reason: 'RBAC: allowed by RoleBinding "x/shop" of Role "r" to User "ada"',
     })
-    expect(authorizerFromRbac(onlyRole)(resourceQuery('delete'))).toEqual({
+    expect(authorizerFromRbac(roleOnlyCluster)(resourceQuery('delete'))).toEqual({
       decision: 'noOpinion',
       reason: '',
     })
-    expect(authorizerFromRbac(onlyRole)(resourceQuery('get', { namespace: 'other' }))?.decision).toBe(
+    expect(authorizerFromRbac(roleOnlyCluster)(resourceQuery('get', { namespace: 'other' }))?.decision).toBe(
       'noOpinion',
     )
-    expect(authorizerFromRbac(onlyRole)(resourceQuery('get', { namespace: '' }))?.decision).toBe('noOpinion')
+    expect(authorizerFromRbac(roleOnlyCluster)(resourceQuery('get', { namespace: '' }))?.decision).toBe(
+      'noOpinion',
+    )
   })
 
   it.each([

@@ -93,12 +93,12 @@ const deployment = (spec: unknown, pod: unknown = { containers: [{ name: 'a', im
 const validate = (object: unknown, root = 'io.k8s.api.apps.v1.Deployment') =>
   validateBuiltInSchema({ root, schemas }, object as never, { isUpdate: false })
 
-const messages = (object: unknown, root?: string): readonly string[] =>
+const getMessages = (object: unknown, root?: string): readonly string[] =>
   validate(object, root).map(({ message }) => message)
 
 describe('validateBuiltInSchema', () => {
   it('accepts a valid object', () => {
-    expect(messages(deployment({}))).toEqual([])
+    expect(getMessages(deployment({}))).toEqual([])
   })
 
   it.each([
@@ -138,7 +138,7 @@ describe('validateBuiltInSchema', () => {
     [{ port: true }, 'json: cannot unmarshal bool into Go value of type int32'],
     [{ secret: '!' }, 'illegal base64 data at input byte 0'],
   ])('fails to decode a container with %j', (fields, message) => {
-    expect(messages(deployment({}, { containers: [{ name: 'a', image: 'i', ...fields }] }))).toEqual([
+    expect(getMessages(deployment({}, { containers: [{ name: 'a', image: 'i', ...fields }] }))).toEqual([
       message,
     ])
   })
@@ -151,15 +151,15 @@ describe('validateBuiltInSchema', () => {
       'spec.template.spec.containers[0].imagePullPolicy: Unsupported value: "Later": supported values: "Always", "Never"',
     ],
   ])('rejects pod spec %j', (pod, message) => {
-    expect(messages(deployment({}, pod))).toEqual([message])
+    expect(getMessages(deployment({}, pod))).toEqual([message])
   })
 
   it('reports missing required fields', () => {
-    expect(messages(deployment({ selector: null }))).toEqual(['spec.selector: Required value'])
+    expect(getMessages(deployment({ selector: null }))).toEqual(['spec.selector: Required value'])
   })
 
   it.each(['100m ', 'Gi'])('accepts the quantity %j, as the API server does', cpu => {
-    expect(messages(deployment({}, { containers: [{ name: 'a', image: 'i', cpu }] }))).toEqual([])
+    expect(getMessages(deployment({}, { containers: [{ name: 'a', image: 'i', cpu }] }))).toEqual([])
   })
 
   it.each([

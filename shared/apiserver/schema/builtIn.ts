@@ -13,7 +13,7 @@ import { validateBuiltInMetadata } from './metadata.ts'
 import { type FieldProblem, notSupported, required } from './problem.ts'
 import { evaluateRules } from './rules.ts'
 import { hasRules, RuleTree } from './ruleTree.ts'
-import { childPath, readStructural, resolveIn, type Structural } from './structural.ts'
+import { childPath, createResolver, readStructural, type Structural } from './structural.ts'
 
 export interface ValidateOptions {
   readonly isUpdate: boolean
@@ -82,7 +82,7 @@ function* validateValue(
     )
     return
   }
-  yield* missingFields(schema.json, value, path)
+  yield* validateRequired(schema.json, value, path)
   for (const [name, field] of Object.entries(value)) {
     const childSchema = schema.properties.get(name)
     if (childSchema !== undefined) yield* validateValue(childSchema, field, childPath(path, name), depth + 1)
@@ -96,7 +96,7 @@ const alwaysSerializedFields: ReadonlySet<string> = new Set([
   ...['podManagementPolicy', 'revision', 'value', 'current', 'message', 'lastTransitionTime', 'spec'],
 ])
 
-function* missingFields(schema: Fields, value: Fields, path: string): Generator<FieldProblem> {
+function* validateRequired(schema: Fields, value: Fields, path: string): Generator<FieldProblem> {
   for (const name of stringsOf(schema.required)) {
     if (alwaysSerializedFields.has(name)) continue
     const type = at(schema.properties, name, 'type')
@@ -124,7 +124,7 @@ function compileSchema({ root, schemas }: SchemaSet, minor: number): CompiledSch
   const key = `${minor}/${root}`
   const cached = roots.get(key)
   if (cached !== undefined) return cached
-  const resolve = resolveIn(schemas)
+  const resolve = createResolver(schemas)
   // Load through a `$ref` so that the schema keeps its name.
   const schema = readStructural({ $ref: `#/components/schemas/${root}` }, resolve)
   const rules = hasRules(schema) ? new RuleTree(schema, schema, true, { minor, resolve }) : null

@@ -1,5 +1,5 @@
 import { type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
-import { quoteGo as quote } from '#shared/text/index.ts'
+import { quoteGo } from '#shared/text/index.ts'
 import { rootFailure, SchemaResult } from './failures.ts'
 
 /** Checks `anyOf`, `oneOf`, `allOf` and `not`. */
@@ -9,16 +9,16 @@ export function checkCombinations(
   check: (branch: Fields) => SchemaResult,
 ): SchemaResult {
   const combined = new SchemaResult()
-  anyOf(
+  checkAnyOf(
     getBranches(schema, 'anyOf').map(branch => () => check(branch)),
     path,
     combined,
   )
-  oneOf(getBranches(schema, 'oneOf').map(check), path, combined)
-  allOf(getBranches(schema, 'allOf').map(check), path, combined)
-  const not = ownValue(schema, 'not')
-  if (isMapping(not) && check(not).isValid)
-    combined.add(rootFailure(`${quote(path)} must not validate the schema (not)`))
+  checkOneOf(getBranches(schema, 'oneOf').map(check), path, combined)
+  checkAllOf(getBranches(schema, 'allOf').map(check), path, combined)
+  const notSchema = ownValue(schema, 'not')
+  if (isMapping(notSchema) && check(notSchema).isValid)
+    combined.add(rootFailure(`${quoteGo(path)} must not validate the schema (not)`))
   combined.matchCount += 1
   return combined
 }
@@ -36,7 +36,7 @@ function findBestMatch(results: readonly SchemaResult[]): SchemaResult | null {
   )
 }
 
-function anyOf(checks: readonly (() => SchemaResult)[], path: string, combined: SchemaResult): void {
+function checkAnyOf(checks: readonly (() => SchemaResult)[], path: string, combined: SchemaResult): void {
   if (checks.length === 0) return
   const failed: SchemaResult[] = []
   for (const run of checks) {
@@ -47,12 +47,12 @@ function anyOf(checks: readonly (() => SchemaResult)[], path: string, combined: 
     }
     failed.push(result)
   }
-  combined.add(rootFailure(`${quote(path)} must validate at least one schema (anyOf)`))
+  combined.add(rootFailure(`${quoteGo(path)} must validate at least one schema (anyOf)`))
   const best = findBestMatch(failed)
   if (best !== null) combined.merge(best)
 }
 
-function oneOf(results: readonly SchemaResult[], path: string, combined: SchemaResult): void {
+function checkOneOf(results: readonly SchemaResult[], path: string, combined: SchemaResult): void {
   if (results.length === 0) return
   const valid = results.filter(({ isValid }) => isValid)
   const [first] = valid
@@ -61,20 +61,20 @@ function oneOf(results: readonly SchemaResult[], path: string, combined: SchemaR
     return
   }
   const detail = valid.length === 0 ? 'Found none valid' : `Found ${valid.length} valid alternatives`
-  combined.add(rootFailure(`${quote(path)} must validate one and only one schema (oneOf). ${detail}`))
+  combined.add(rootFailure(`${quoteGo(path)} must validate one and only one schema (oneOf). ${detail}`))
   // If several branches are valid, errors from the other branches are not reported.
   const best = valid.length === 0 ? findBestMatch(results) : null
   if (best !== null) combined.merge(best)
 }
 
-function allOf(results: readonly SchemaResult[], path: string, combined: SchemaResult): void {
+function checkAllOf(results: readonly SchemaResult[], path: string, combined: SchemaResult): void {
   if (results.length === 0) return
   for (const result of results) combined.merge(result)
-  const valid = results.filter(({ isValid }) => isValid).length
-  if (valid === results.length) return
+  const validCount = results.filter(({ isValid }) => isValid).length
+  if (validCount === results.length) return
   combined.add(
     rootFailure(
-      `${quote(path)} must validate all the schemas (allOf)${valid === 0 ? '. None validated' : ''}`,
+      `${quoteGo(path)} must validate all the schemas (allOf)${validCount === 0 ? '. None validated' : ''}`,
     ),
   )
 }

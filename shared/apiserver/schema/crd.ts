@@ -21,20 +21,20 @@ export function readCustomKind(
   const cached = versions.get(key)
   if (cached !== undefined) return cached
   const spec = objectAt(crd, 'spec')
-  const definition = objectsAt(spec, 'versions').find(({ name }) => name === version)
+  const versionSpec = objectsAt(spec, 'versions').find(({ name }) => name === version)
   const isNamed = typeof spec.group === 'string' && typeof at(spec, 'names', 'kind') === 'string'
-  const customKind = definition && isNamed ? new CustomKind(spec, definition, options.minor) : null
+  const customKind = versionSpec && isNamed ? new CustomKind(spec, versionSpec, options.minor) : null
   versions.set(key, customKind)
   return customKind
 }
 
 /** Converts an object to `version`. Returns null if that version is unknown or needs a webhook. */
 export function convertCustomResource(
-  custom: CustomKind,
+  customKind: CustomKind,
   object: JsonObject,
   version: string,
 ): JsonObject | null {
-  if (!custom.versions.includes(version)) return null
-  if (custom.conversion === 'Webhook' && version !== custom.kind.version) return null
-  return { ...object, apiVersion: `${custom.kind.group}/${version}` }
+  if (!customKind.versions.includes(version)) return null
+  if (customKind.conversion === 'Webhook' && version !== customKind.kind.version) return null
+  return { ...object, apiVersion: `${customKind.kind.group}/${version}` }
 }

@@ -3,11 +3,12 @@ import { createThing, createThingCrd, createThingKind } from '#test/support/admi
 import { convertCustomResource, readCustomKind } from './crd.ts'
 import { toErrorStatus } from './problem.ts'
 
-const messages = (outcome: { readonly errors: readonly { readonly message: string }[] }): readonly string[] =>
-  outcome.errors.map(({ message }) => message)
+const messagesOf = (outcome: {
+  readonly errors: readonly { readonly message: string }[]
+}): readonly string[] => outcome.errors.map(({ message }) => message)
 
 describe('decoding a custom resource', () => {
-  const custom = createThingKind({
+  const customKind = createThingKind({
     defaulted: { type: 'string', default: 'd' },
     nested: { type: 'object', default: {}, properties: { deep: { type: 'integer', default: 1 } } },
     nullable: { type: 'string', nullable: true, default: 'd' },
@@ -43,11 +44,11 @@ describe('decoding a custom resource', () => {
       { defaulted: 'd', nested: { deep: 1 }, nullable: 'd', schemaless: { b: 1, a: {} } },
     ],
   ])('%s', (_, spec, expected) => {
-    expect(custom.pruneAndDefault(createThing(spec)).object.spec).toEqual(expected)
+    expect(customKind.pruneAndDefault(createThing(spec)).object.spec).toEqual(expected)
   })
 
   it('drops unknown fields and reports them in order', () => {
-    const { object, problems } = custom.pruneAndDefault(
+    const { object, problems } = customKind.pruneAndDefault(
       createThing(
         {
           list: [{ a: 'x' }, { b: 1 }],
@@ -72,10 +73,16 @@ describe('decoding a custom resource', () => {
 
   it('applies defaults after a mutation but prunes only on storage', () => {
     const mutated = createThing({ plain: null, foo: 1, defaulted: null }, { labels: {}, foo: 1 })
-    const defaulted = custom.withDefaults(mutated)
-    expect(defaulted.spec).toEqual({ plain: null, foo: 1, defaulted: 'd', nested: { deep: 1 }, nullable: 'd' })
+    const defaulted = customKind.withDefaults(mutated)
+    expect(defaulted.spec).toEqual({
+      plain: null,
+      foo: 1,
+      defaulted: 'd',
+      nested: { deep: 1 },
+      nullable: 'd',
+    })
     expect(defaulted.metadata).toEqual(mutated.metadata)
-    const { object, problem } = custom.roundTrip(defaulted)
+    const { object, problem } = customKind.roundTrip(defaulted)
     expect(problem).toBeUndefined()
     expect(object.spec).toEqual({ defaulted: 'd', nested: { deep: 1 }, nullable: 'd' })
     expect(object.metadata).toEqual({ name: 't', namespace: 'n' })
@@ -90,7 +97,7 @@ describe('decoding a custom resource', () => {
     ]
     const malformed = createThing({ a: 1, b: 1 }, { labels: { a: 1, b: 'x' }, annotations: { c: 'd' } })
     const expectedMetadata = { name: 't', namespace: 'n', annotations: { c: 'd' } }
-    expect(custom.roundTrip(malformed).object.metadata).toEqual(expectedMetadata)
+    expect(customKind.roundTrip(malformed).object.metadata).toEqual(expectedMetadata)
     const other = readCustomKind(createThingCrd(openSchema, { versions }), 'v1')
     expect(other?.roundTrip(createThing({ a: 1, b: 1 })).object.spec).toEqual({ a: 1 })
     expect(other?.roundTrip(malformed).problem?.message).toBe(
@@ -99,7 +106,7 @@ describe('decoding a custom resource', () => {
   })
 
   it('rejects mistyped metadata as a bad request', () => {
-    const { problems } = custom.pruneAndDefault(createThing({}, { labels: { a: 1 } }))
+    const { problems } = customKind.pruneAndDefault(createThing({}, { labels: { a: 1 } }))
     expect(
       toErrorStatus(problems, { group: 'example.com', version: 'v1', kind: 'Thing', name: 't' }),
     ).toEqual({
@@ -201,7 +208,7 @@ describe('checking a custom resource against its schema', () => {
       '<nil>: Invalid value: "": "spec.a" must validate one and only one schema (oneOf). Found 2 valid alternatives',
     ],
   ])('%j rejects %j', (schema, value, message) => {
-    expect(messages(createThingKind({ a: schema }).validate(createThing({ a: value }), null))).toEqual([
+    expect(messagesOf(createThingKind({ a: schema }).validate(createThing({ a: value }), null))).toEqual([
       message,
     ])
   })
@@ -220,16 +227,16 @@ describe('checking a custom resource against its schema', () => {
       /^metadata\.ownerReferences\.uid: Invalid value: "": must not be empty$/,
     ],
   ])('rejects metadata %j', (metadata, message) => {
-    expect(messages(createThingKind({}).validate(createThing({}, metadata), null))).toEqual([
+    expect(messagesOf(createThingKind({}).validate(createThing({}, metadata), null))).toEqual([
       expect.stringMatching(message),
     ])
   })
 
   it('accepts an invalid value that is unchanged', () => {
-    const custom = createThingKind({ a: { type: 'integer', maximum: 5 }, b: { type: 'string' } })
+    const customKind = createThingKind({ a: { type: 'integer', maximum: 5 }, b: { type: 'string' } })
     const old = createThing({ a: 9, b: 'x' })
-    expect(messages(custom.validate(createThing({ a: 9, b: 'y' }), old))).toEqual([])
-    expect(messages(custom.validate(createThing({ a: 8, b: 'x' }), old))).toHaveLength(1)
+    expect(messagesOf(customKind.validate(createThing({ a: 9, b: 'y' }), old))).toEqual([])
+    expect(messagesOf(customKind.validate(createThing({ a: 8, b: 'x' }), old))).toHaveLength(1)
   })
 
   it('combines all errors into one status', () => {
@@ -258,18 +265,18 @@ describe('CEL validation rules', () => {
   const rule = (rule: string, overrides: object = {}): object => ({
     'x-kubernetes-validations': [{ rule, ...overrides }],
   })
-  const set = { type: 'array', 'x-kubernetes-list-type': 'set', items: { type: 'string' } }
+  const setSchema = { type: 'array', 'x-kubernetes-list-type': 'set', items: { type: 'string' } }
 
   it.each([
     [
       'sets are equal in any order',
-      createThingKind({ a: set, b: set }, rule('self.a == self.b')),
+      createThingKind({ a: setSchema, b: setSchema }, rule('self.a == self.b')),
       { a: ['x', 'y'], b: ['y', 'x'] },
       [],
     ],
     [
       'sets with different elements are not equal',
-      createThingKind({ a: set, b: set }, rule('self.a == self.b')),
+      createThingKind({ a: setSchema, b: setSchema }, rule('self.a == self.b')),
       { a: ['x', 'y'], b: ['x', 'z'] },
       ['spec: Invalid value: failed rule: self.a == self.b'],
     ],
@@ -320,40 +327,46 @@ describe('CEL validation rules', () => {
       { x: [1] },
       ['spec: Invalid value: "object": index out of bounds: 3 evaluating rule: self.x[3] == 1'],
     ],
-  ])('%s', (_, custom, spec, errors) => {
-    expect(messages(custom.validateRules(createThing(spec), null))).toEqual(errors)
+  ])('%s', (_, customKind, spec, errors) => {
+    expect(messagesOf(customKind.validateRules(createThing(spec), null))).toEqual(errors)
   })
 
   it('runs oldSelf rules only on update', () => {
-    const custom = createThingKind({ v: { type: 'integer' } }, rule('self.v >= oldSelf.v'))
+    const customKind = createThingKind({ v: { type: 'integer' } }, rule('self.v >= oldSelf.v'))
     const old = createThing({ v: 5 })
-    expect(messages(custom.validateRules(createThing({ v: 1 }), null))).toEqual([])
-    expect(messages(custom.validateRules(createThing({ v: 4 }), old))).toHaveLength(1)
-    expect(messages(custom.validateRules(createThing({ v: 5 }), old))).toEqual([])
+    expect(messagesOf(customKind.validateRules(createThing({ v: 1 }), null))).toEqual([])
+    expect(messagesOf(customKind.validateRules(createThing({ v: 4 }), old))).toHaveLength(1)
+    expect(messagesOf(customKind.validateRules(createThing({ v: 5 }), old))).toEqual([])
   })
 
   it('runs optionalOldSelf rules on create too', () => {
-    const custom = createThingKind(
+    const customKind = createThingKind(
       { v: { type: 'integer' } },
       rule('oldSelf.hasValue() || self.v == 1', { optionalOldSelf: true }),
     )
-    expect(messages(custom.validateRules(createThing({ v: 2 }), null))).toHaveLength(1)
-    expect(messages(custom.validateRules(createThing({ v: 2 }), createThing({ v: 5 })))).toEqual([])
+    expect(messagesOf(customKind.validateRules(createThing({ v: 2 }), null))).toHaveLength(1)
+    expect(messagesOf(customKind.validateRules(createThing({ v: 2 }), createThing({ v: 5 })))).toEqual([])
   })
 
   it('downgrades failures in unchanged values to warnings', () => {
-    const onField = createThingKind({ x: { type: 'integer', ...rule('self < 5') }, o: { type: 'string' } })
-    const onSpec = createThingKind({ x: { type: 'integer' }, o: { type: 'string' } }, rule('self.x < 5'))
+    const fieldRuleKind = createThingKind({
+      x: { type: 'integer', ...rule('self < 5') },
+      o: { type: 'string' },
+    })
+    const specRuleKind = createThingKind(
+      { x: { type: 'integer' }, o: { type: 'string' } },
+      rule('self.x < 5'),
+    )
     const old = createThing({ x: 9, o: 'a' })
     const other = createThing({ x: 9, o: 'b' })
     const labeled = createThing({ x: 9, o: 'a' }, { labels: { a: 'b' } })
-    expect(onField.validateRules(other, old)).toEqual({
+    expect(fieldRuleKind.validateRules(other, old)).toEqual({
       errors: [],
       warnings: ['spec.x: Invalid value: 9: failed rule: self < 5'],
     })
-    expect(messages(onField.validateRules(createThing({ x: 8, o: 'b' }), old))).toHaveLength(1)
-    expect(messages(onSpec.validateRules(other, old))).toHaveLength(1)
-    expect(onSpec.validateRules(labeled, old)).toEqual({
+    expect(messagesOf(fieldRuleKind.validateRules(createThing({ x: 8, o: 'b' }), old))).toHaveLength(1)
+    expect(messagesOf(specRuleKind.validateRules(other, old))).toHaveLength(1)
+    expect(specRuleKind.validateRules(labeled, old)).toEqual({
       errors: [],
       warnings: ['spec: Invalid value: failed rule: self.x < 5'],
     })
@@ -365,8 +378,10 @@ describe('CEL validation rules', () => {
   ])('uses the message format of 1.%d', (minor, message) => {
     const properties = { x: { type: 'integer', ...rule('self < 5') } }
     const schema = { type: 'object', properties: { spec: { type: 'object', properties } } }
-    const custom = readCustomKind(createThingCrd(schema), 'v1', { minor })
-    expect(messages(custom?.validateRules(createThing({ x: 8 }), null) ?? { errors: [] })).toEqual([message])
+    const customKind = readCustomKind(createThingCrd(schema), 'v1', { minor })
+    expect(messagesOf(customKind?.validateRules(createThing({ x: 8 }), null) ?? { errors: [] })).toEqual([
+      message,
+    ])
   })
 
   it('never ratchets root rules', () => {
@@ -375,8 +390,8 @@ describe('CEL validation rules', () => {
       properties: { spec: { type: 'object', properties: { x: { type: 'integer' } } } },
       ...rule('self.spec.x < 5'),
     }
-    const custom = readCustomKind(createThingCrd(schema), 'v1')
-    const outcome = custom?.validateRules(
+    const customKind = readCustomKind(createThingCrd(schema), 'v1')
+    const outcome = customKind?.validateRules(
       createThing({ x: 9 }, { labels: { a: 'b' } }),
       createThing({ x: 9 }),
     )
@@ -388,8 +403,8 @@ describe('CEL validation rules', () => {
   it('stops when the cost budget is exhausted', () => {
     const text = { type: 'string', maxLength: 8000 }
     const rules = Array.from({ length: 30 }, () => ({ rule: 'self.s.contains(self.s + "y")' }))
-    const custom = createThingKind({ s: text }, { 'x-kubernetes-validations': rules })
-    const errors = messages(custom.validateRules(createThing({ s: 'x'.repeat(8000) }), null))
+    const customKind = createThingKind({ s: text }, { 'x-kubernetes-validations': rules })
+    const errors = messagesOf(customKind.validateRules(createThing({ s: 'x'.repeat(8000) }), null))
     expect(errors.at(-1)).toBe(
       'spec: Invalid value: "object": validation failed due to running out of cost budget, no further validation rules will be run',
     )
@@ -397,22 +412,22 @@ describe('CEL validation rules', () => {
   })
 
   it('skips rules if the object has schema errors', () => {
-    const custom = createThingKind({ a: { type: 'integer' } }, rule('self.a < 5'))
-    expect(messages(custom.validateAll(createThing({ a: 'x' }), null)).at(-1)).toBe(
+    const customKind = createThingKind({ a: { type: 'integer' } }, rule('self.a < 5'))
+    expect(messagesOf(customKind.validateAll(createThing({ a: 'x' }), null)).at(-1)).toBe(
       '<nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors to complete validation',
     )
   })
 })
 
 describe('preparing a write', () => {
-  const custom = createThingKind({ a: { type: 'integer' } })
+  const customKind = createThingKind({ a: { type: 'integer' } })
   const old = {
     ...createThing({ a: 1 }, { uid: 'u', generation: 4, creationTimestamp: '2026-01-01T00:00:00Z' }),
     status: { ready: true },
   }
 
   it('preserves the status on an object update', () => {
-    const prepared = custom.prepare({ ...createThing({ a: 2 }), status: { ready: false } }, old, '')
+    const prepared = customKind.prepare({ ...createThing({ a: 2 }), status: { ready: false } }, old, '')
     expect(prepared).toMatchObject({
       spec: { a: 2 },
       status: { ready: true },
@@ -421,7 +436,7 @@ describe('preparing a write', () => {
   })
 
   it('changes only the status on a status update', () => {
-    const prepared = custom.prepare(
+    const prepared = customKind.prepare(
       { ...createThing({ a: 2 }, { labels: { x: 'y' } }), status: { ready: false } },
       old,
       'status',
@@ -430,7 +445,7 @@ describe('preparing a write', () => {
   })
 
   it('clears the status and sets generation 1 on create', () => {
-    const prepared = custom.prepare({ ...createThing({ a: 2 }), status: { ready: true } }, null, '')
+    const prepared = customKind.prepare({ ...createThing({ a: 2 }), status: { ready: true } }, null, '')
     expect(prepared).not.toHaveProperty('status')
     expect(prepared.metadata).toMatchObject({ generation: 1 })
   })
@@ -441,15 +456,15 @@ describe('version conversion', () => {
     createThingCrd({}, { versions: [{ name: 'v1' }, { name: 'v2' }], conversion: { strategy } })
 
   it('changes only apiVersion unless a webhook is required', () => {
-    const none = readCustomKind(createTwoVersionCrd('None'), 'v1')
-    const webhook = readCustomKind(createTwoVersionCrd('Webhook'), 'v1')
-    if (none === null || webhook === null) throw new Error('CRD has no version v1')
-    expect(convertCustomResource(none, createThing({}), 'v2')).toMatchObject({
+    const noConversionKind = readCustomKind(createTwoVersionCrd('None'), 'v1')
+    const webhookKind = readCustomKind(createTwoVersionCrd('Webhook'), 'v1')
+    if (noConversionKind === null || webhookKind === null) throw new Error('CRD has no version v1')
+    expect(convertCustomResource(noConversionKind, createThing({}), 'v2')).toMatchObject({
       apiVersion: 'example.com/v2',
       kind: 'Thing',
     })
-    expect(convertCustomResource(webhook, createThing({}), 'v2')).toBeNull()
-    expect(convertCustomResource(none, createThing({}), 'v3')).toBeNull()
+    expect(convertCustomResource(webhookKind, createThing({}), 'v2')).toBeNull()
+    expect(convertCustomResource(noConversionKind, createThing({}), 'v3')).toBeNull()
   })
 
   it.each([

@@ -19,7 +19,7 @@ import { withoutNulls, withSchemaDefaults } from './defaults.ts'
 import { getDeprecationWarning } from './deprecation.ts'
 import { validateEmbeddedResources } from './embedded.ts'
 import { validateListTypes } from './listTypes.ts'
-import { finalizerWarnings, validateMetadata, validateMetadataUpdate } from './metadata.ts'
+import { getFinalizerWarnings, validateMetadata, validateMetadataUpdate } from './metadata.ts'
 import { decodeMetadata, dropMalformedMetadata, normalizeMetadata } from './objectMeta.ts'
 import { type FieldProblem, invalid, unknownField } from './problem.ts'
 import { prune } from './prune.ts'
@@ -102,7 +102,7 @@ export class CustomKind {
     if (this.#preservesUnknown) return coerceEmbedded(object, schema)
     const pruned = prune(object, schema)
     const coerced = coerceEmbedded(withoutNulls(pruned.value, schema), schema)
-    return { value: coerced.value, problems: [...pruned.unknown.map(unknownField), ...coerced.problems] }
+    return { value: coerced.value, problems: [...pruned.prunedPaths.map(unknownField), ...coerced.problems] }
   }
 
   /** Applies defaults without pruning, as the API server does after a mutation. */
@@ -147,7 +147,7 @@ export class CustomKind {
       // List errors are ignored if the old object already had any.
       ...(validateListTypes(old, schema).length > 0 ? [] : validateListTypes(object, schema)),
     ]
-    return { errors, warnings: isStatus ? [] : finalizerWarnings(object, old) }
+    return { errors, warnings: isStatus ? [] : getFinalizerWarnings(object, old) }
   }
 
   /** @param field The top-level field to validate, or an empty string for the whole object. */
@@ -170,7 +170,7 @@ export class CustomKind {
     const { errors, warnings } = this.validate(object, old, subresource)
     if (this.#rules !== null && errors.some(({ reason }) => blockingReasons.has(reason)))
       return { errors: [...errors, invalid('', null, rulesSkippedMessage)], warnings }
-    const rules = this.validateRules(object, old)
-    return { errors: [...errors, ...rules.errors], warnings: [...rules.warnings, ...warnings] }
+    const ruleOutcome = this.validateRules(object, old)
+    return { errors: [...errors, ...ruleOutcome.errors], warnings: [...ruleOutcome.warnings, ...warnings] }
   }
 }

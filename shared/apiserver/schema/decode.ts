@@ -9,7 +9,7 @@ interface Position {
   /** The Go struct that declares the field. */
   readonly struct: string
   /** The path as Go's errors print it, without indexes or map keys. */
-  readonly names: string
+  readonly goPath: string
 }
 
 /**
@@ -22,11 +22,11 @@ export function findDecodeErrors(root: Structural, object: unknown): readonly Fi
   function decode(schema: Structural | null | undefined, value: unknown, position: Position, depth: number) {
     // Null is valid for every type.
     if (!schema || value === null || value === undefined || depth > maxJsonDepth) return
-    const { path, struct, names } = position
+    const { path, struct, goPath } = position
     const customDecoder = findCustomDecoder(schema)
     const error = customDecoder
       ? customDecoder(value)
-      : getTypeError(schema, value, struct && `${struct}.${names}`)
+      : getTypeError(schema, value, struct && `${struct}.${goPath}`)
     if (error !== null) failures.push(undecodable(path, error))
     if (customDecoder || error !== null) return
     if (schema.type === 'array')
@@ -38,11 +38,11 @@ export function findDecodeErrors(root: Structural, object: unknown): readonly Fi
       const property = schema.properties.get(name)
       const child = { ...position, path: childPath(path, name) }
       if (property)
-        decode(property, field, { ...child, struct: structName, names: childPath(names, name) }, depth + 1)
+        decode(property, field, { ...child, struct: structName, goPath: childPath(goPath, name) }, depth + 1)
       else if (isMapping(schema.json.properties)) unknownFields.push(unknownField(child.path))
       else decode(schema.additional, field, child, depth + 1)
     }
   }
-  decode(root, object, { path: '', struct: '', names: '' }, 0)
+  decode(root, object, { path: '', struct: '', goPath: '' }, 0)
   return [...failures.slice(0, 1), ...unknownFields]
 }

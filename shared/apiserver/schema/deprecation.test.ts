@@ -5,24 +5,30 @@ const createCrd = (...versions: readonly object[]) => ({
   spec: { group: 'g.example.com', names: { kind: 'Thing' }, versions },
 })
 const version = (name: string, overrides: object = {}) => ({ name, served: true, ...overrides })
-const deprecated = (overrides: object = {}) => version('v1beta1', { deprecated: true, ...overrides })
-const warning = (...versions: readonly object[]) =>
+const deprecatedVersion = (overrides: object = {}) => version('v1beta1', { deprecated: true, ...overrides })
+const getWarning = (...versions: readonly object[]) =>
   readCustomKind(createCrd(...versions), 'v1beta1')?.deprecation
 
 it.each([
   ['not deprecated', [version('v1beta1')], null],
-  ['custom warning', [deprecated({ deprecationWarning: 'migrate to v1' })], 'migrate to v1'],
-  ['no replacement version', [deprecated()], 'g.example.com/v1beta1 Thing is deprecated'],
+  ['custom warning', [deprecatedVersion({ deprecationWarning: 'migrate to v1' })], 'migrate to v1'],
+  ['no replacement version', [deprecatedVersion()], 'g.example.com/v1beta1 Thing is deprecated'],
   [
     'newer served version',
-    [version('v1beta2'), deprecated(), version('v2alpha1'), version('v1'), version('v2', { served: false })],
+    [
+      version('v1beta2'),
+      deprecatedVersion(),
+      version('v2alpha1'),
+      version('v1'),
+      version('v2', { served: false }),
+    ],
     'g.example.com/v1beta1 Thing is deprecated; use g.example.com/v1 Thing',
   ],
   [
     'only older or deprecated alternatives',
-    [version('v1alpha7'), deprecated(), version('v2beta1', { deprecated: true }), version('other')],
+    [version('v1alpha7'), deprecatedVersion(), version('v2beta1', { deprecated: true }), version('other')],
     'g.example.com/v1beta1 Thing is deprecated',
   ],
 ])('returns the API server’s deprecation warning: %s', (_, versions, expected) => {
-  expect(warning(...versions)).toBe(expected)
+  expect(getWarning(...versions)).toBe(expected)
 })

@@ -13,12 +13,12 @@ export function getDeprecationWarning(
   const customWarning = ownValue(crdVersion, 'deprecationWarning')
   if (typeof customWarning === 'string') return customWarning
   const name = nameOf(crdVersion)
-  const [best] = versions
+  const [replacement] = versions
     .filter(version => ownValue(version, 'served') === true && ownValue(version, 'deprecated') !== true)
     .map(nameOf)
     .filter(version => compareVersions(name, version) < 0)
     .sort((left, right) => compareVersions(right, left))
-  const advice = best === undefined ? '' : `; use ${group}/${best} ${kind}`
+  const advice = replacement === undefined ? '' : `; use ${group}/${replacement} ${kind}`
   return `${group}/${name} ${kind} is deprecated${advice}`
 }
 

@@ -1,5 +1,5 @@
 import { goJson } from '#shared/apiserver/go/index.ts'
-import { quoteGo as quote } from '#shared/text/index.ts'
+import { quoteGo } from '#shared/text/index.ts'
 import { type FieldProblem, invalid, notSupported, problem, required, tooLong, tooMany } from './problem.ts'
 
 /** A schema validation failure, before conversion to a field error. */
@@ -44,7 +44,7 @@ function joinPath(root: string, path: string): string {
 }
 
 export function typeFailure(path: string, expected: string, actual: string): Failure {
-  const message = `${path} in body must be of type ${expected}: ${quote(actual)}`
+  const message = `${path} in body must be of type ${expected}: ${quoteGo(actual)}`
   return {
     message,
     toProblem: root => problem('FieldValueTypeInvalid', joinPath(root, path), actual, message),

@@ -108,8 +108,8 @@ function isIsbn10(text: string): boolean {
   const normalized = text.replace(/[\s-]+/g, '')
   if (!/^(?:[0-9]{9}X|[0-9]{10})$/.test(normalized)) return false
   const sum = digitsOf(normalized.slice(0, 9)).reduce((total, digit, index) => total + (index + 1) * digit, 0)
-  const last = normalized.endsWith('X') ? 10 : Number(normalized[9])
-  return (sum + 10 * last) % 11 === 0
+  const checkDigit = normalized.endsWith('X') ? 10 : Number(normalized[9])
+  return (sum + 10 * checkDigit) % 11 === 0
 }
 
 function isIsbn13(text: string): boolean {
@@ -141,7 +141,7 @@ function isRgbColor(text: string): boolean {
   return new RegExp(`^rgb\\(\\s*${part}\\s*,\\s*${part}\\s*,\\s*${part}\\s*\\)$`).test(text)
 }
 
-const units: readonly (readonly string[])[] = [
+const durationUnits: readonly (readonly string[])[] = [
   ['ns', 'nano'],
   ['us', 'µs', 'micro'],
   ['ms', 'milli'],
@@ -159,6 +159,6 @@ function isDuration(text: string): boolean {
   if (components.some(([, number = '']) => number.length > 19 || BigInt(number) >= 2n ** 63n)) return false
   return components.some(([, , word = '']) => {
     const unit = word.toLowerCase()
-    return units.some(names => names.includes(unit) || unit.startsWith(names.at(-1) ?? ''))
+    return durationUnits.some(names => names.includes(unit) || unit.startsWith(names.at(-1) ?? ''))
   })
 }

@@ -6,7 +6,7 @@ import { validateBuiltInSchema } from './builtIn.ts'
 import { readCustomKind } from './crd.ts'
 import { matchesFormat } from './formats.ts'
 
-const nested = (levels: number, leaf: unknown): unknown => {
+const createNested = (levels: number, leaf: unknown): unknown => {
   let value = leaf
   for (let level = 0; level < levels; level += 1) value = level % 2 === 0 ? [value] : { a: value }
   return value
@@ -74,21 +74,21 @@ describe('untrusted cluster data', () => {
       '{"__proto__":{"polluted":true},"spec":{"__proto__":[],"constructor":{"prototype":{"polluted":true}}},"metadata":{"__proto__":1}}',
     ),
     { spec: [null, [undefined], { a: Number.NaN, b: Number.POSITIVE_INFINITY, c: 2 ** 70 }] },
-    { spec: nested(5000, 'x'), status: nested(5000, null) },
+    { spec: createNested(5000, 'x'), status: createNested(5000, null) },
   ]
 
   it.each(malformedSchemas.map((schema, index) => [index, schema] as const))(
     'does not throw on malformed CRD schema %d',
     (_, schema) => {
-      const custom = readCustomKind(createThingCrd(schema), 'v1')
+      const customKind = readCustomKind(createThingCrd(schema), 'v1')
       for (const object of malformedObjects as readonly JsonObject[])
         for (const old of [null, ...(malformedObjects as readonly JsonObject[])]) {
-          const decoded = custom?.pruneAndDefault(object)
-          if (custom !== null) expect(custom.roundTrip(custom.withDefaults(object))).toBeDefined()
+          const decoded = customKind?.pruneAndDefault(object)
+          if (customKind !== null) expect(customKind.roundTrip(customKind.withDefaults(object))).toBeDefined()
           for (const subresource of ['', 'status']) {
-            const prepared = custom?.prepare(decoded?.object ?? object, old, subresource)
+            const prepared = customKind?.prepare(decoded?.object ?? object, old, subresource)
             expect(
-              custom?.validateAll(
+              customKind?.validateAll(
                 { ...prepared, apiVersion: 'example.com/v1', kind: 'Thing' },
                 old,
                 subresource,

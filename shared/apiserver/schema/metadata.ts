@@ -162,17 +162,17 @@ function* validateManagedFields(metadata: Fields, path: string): Generator<Field
   }
 }
 
-export function finalizerWarnings(object: unknown, old: unknown): readonly string[] {
+export function getFinalizerWarnings(object: unknown, old: unknown): readonly string[] {
   const previous = new Set(getStrings(metadataOf(old), 'finalizers'))
   const added = [...new Set(getStrings(metadataOf(object), 'finalizers'))].filter(item => !previous.has(item))
   return added.sort(compareUtf8).flatMap(finalizer => {
     const prefix = `metadata.finalizers: ${JSON.stringify(finalizer)}: `
     const warnings = qualifiedNameErrors(finalizer).map(message => prefix + message)
     if (finalizer.includes('/') || standardFinalizers.has(finalizer)) return warnings
-    const path = finalizer.includes('.') ? ' including a path (/)' : ''
+    const pathHint = finalizer.includes('.') ? ' including a path (/)' : ''
     return [
       ...warnings,
-      `${prefix}prefer a domain-qualified finalizer name${path} to avoid accidental conflicts with other finalizer writers`,
+      `${prefix}prefer a domain-qualified finalizer name${pathHint} to avoid accidental conflicts with other finalizer writers`,
     ]
   })
 }

@@ -1,7 +1,7 @@
 import { at, type Fields, fieldsOf, isMapping, type Json } from '#shared/kube/index.ts'
 import { findDecodeErrors } from './decode.ts'
 import { type FieldProblem, unknownField } from './problem.ts'
-import { readStructural, resolveIn } from './structural.ts'
+import { createResolver, readStructural } from './structural.ts'
 
 const prefix = 'io.k8s.apimachinery.pkg.apis.meta.v1'
 const stringSchema = { type: 'string' }
@@ -10,7 +10,7 @@ const time = { $ref: `#/components/schemas/${prefix}.Time` }
 const stringMapSchema = { type: 'object', additionalProperties: stringSchema }
 const uid = { $ref: '#/components/schemas/io.k8s.apimachinery.pkg.types.UID' }
 const int64Schema = { type: 'integer', format: 'int64' }
-const list = (name: string) => ({
+const listSchema = (name: string) => ({
   type: 'array',
   items: { $ref: `#/components/schemas/${prefix}.${name}` },
 })
@@ -59,14 +59,14 @@ const schemas: Fields = {
       deletionGracePeriodSeconds: int64Schema,
       labels: stringMapSchema,
       annotations: stringMapSchema,
-      ownerReferences: list('OwnerReference'),
+      ownerReferences: listSchema('OwnerReference'),
       finalizers: { type: 'array', items: stringSchema },
-      managedFields: list('ManagedFieldsEntry'),
+      managedFields: listSchema('ManagedFieldsEntry'),
     },
   },
 }
 
-const objectMeta = readStructural({ $ref: `${prefix}.ObjectMeta` }, resolveIn(schemas))
+const objectMeta = readStructural({ $ref: `${prefix}.ObjectMeta` }, createResolver(schemas))
 
 /** Returns the decoding errors in an object's metadata. */
 export function decodeMetadata(metadata: unknown): readonly FieldProblem[] {

@@ -1,6 +1,6 @@
 import { formatGoNumber, goJson, joinErrors } from '#shared/apiserver/go/index.ts'
 import type { StatusCause, TraceStatus } from '#shared/apiserver/request/types.ts'
-import { quoteGo as quote } from '#shared/text/index.ts'
+import { quoteGo } from '#shared/text/index.ts'
 
 /** How the API server handles unknown fields. */
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore'
@@ -48,7 +48,7 @@ export function problem(reason: ProblemReason, field: string, value: unknown, de
 }
 
 function formatValue(value: unknown): string {
-  if (typeof value === 'string') return quote(value)
+  if (typeof value === 'string') return quoteGo(value)
   if (typeof value === 'number' || typeof value === 'bigint') return formatGoNumber(value)
   return goJson(value)
 }
@@ -72,7 +72,7 @@ export const notFound = (field: string, value: unknown): FieldProblem =>
   problem('FieldValueNotFound', field, value, '')
 
 export function notSupported(field: string, value: unknown, supported: readonly string[]): FieldProblem {
-  const detail = supported.length === 0 ? '' : `supported values: ${supported.map(quote).join(', ')}`
+  const detail = supported.length === 0 ? '' : `supported values: ${supported.map(quoteGo).join(', ')}`
   return problem('FieldValueNotSupported', field, value, detail)
 }
 
@@ -98,7 +98,7 @@ export const unknownField = (field: string): FieldProblem => ({
   stage: 'strict',
   reason: null,
   field,
-  message: `unknown field ${quote(field)}`,
+  message: `unknown field ${quoteGo(field)}`,
 })
 
 export const undecodable = (field: string, message: string): FieldProblem => ({
@@ -135,11 +135,11 @@ export function toErrorStatus(
   const validationErrors = problems.filter(({ stage }) => stage === 'validation')
   const messages = [...new Set(validationErrors.map(error => error.message))]
   if (messages.length === 0) return null
-  const qualified = group === '' ? kind : `${kind}.${group}`
+  const groupKind = group === '' ? kind : `${kind}.${group}`
   return {
     code: 422,
     reason: 'Invalid',
-    message: `${qualified} ${quote(name)} is invalid: ${joinErrors(messages)}`,
+    message: `${groupKind} ${quoteGo(name)} is invalid: ${joinErrors(messages)}`,
     causes: validationErrors.map(toStatusCause),
   }
 }

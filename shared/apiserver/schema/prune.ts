@@ -6,7 +6,7 @@ const metaFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata
 export interface PruneResult {
   readonly value: Json
   /** Sorted paths of the removed fields, such as `spec.items[0].foo`. */
-  readonly unknown: readonly string[]
+  readonly prunedPaths: readonly string[]
 }
 
 /**
@@ -14,20 +14,20 @@ export interface PruneResult {
  * resources. Source: `schema/pruning/algorithm.go`.
  */
 export function prune(object: Json, root: Structural): PruneResult {
-  const unknown: string[] = []
+  const prunedPaths: string[] = []
   /** Items inherit `x-kubernetes-preserve-unknown-fields` from their list, but fields do not. */
   function visit(
     value: Json,
     schema: Structural | null,
     path: string,
     depth: number,
-    inherited = false,
+    listKeepsUnknown = false,
   ): Json {
     if (depth > maxJsonDepth) return value
-    const preserves = inherited || schema?.preservesUnknown === true
+    const keepsUnknown = listKeepsUnknown || schema?.preservesUnknown === true
     if (Array.isArray(value))
       return value.map((item, index) =>
-        visit(item, schema?.items ?? null, `${path}[${index}]`, depth + 1, preserves),
+        visit(item, schema?.items ?? null, `${path}[${index}]`, depth + 1, keepsUnknown),
       )
     if (!isJsonObject(value)) return value
     const result: Record<string, Json> = Object.create(null)
@@ -36,10 +36,10 @@ export function prune(object: Json, root: Structural): PruneResult {
       const child = schema?.properties.get(name) ?? schema?.additional
       if (isResource && metaFields.has(name)) result[name] = field
       else if (child !== undefined) result[name] = visit(field, child, childPath(path, name), depth + 1)
-      else if (preserves) result[name] = field
-      else unknown.push(childPath(path, name))
+      else if (keepsUnknown) result[name] = field
+      else prunedPaths.push(childPath(path, name))
     }
     return result
   }
-  return { value: visit(object, root, '', 0), unknown: unknown.sort() }
+  return { value: visit(object, root, '', 0), prunedPaths: prunedPaths.sort() }
 }

@@ -2,7 +2,7 @@ import { type Rule, RuleCompiler } from '#shared/cel/kubernetes/index.ts'
 import type { Resolve, Structural, ValidationRule } from './structural.ts'
 
 export interface CompiledRule {
-  readonly declared: ValidationRule
+  readonly ruleSpec: ValidationRule
   readonly compiler: RuleCompiler
   readonly rule: Rule
   /** Null if `messageExpression` is unset or does not compile. */
@@ -103,14 +103,15 @@ export class RuleTree {
       compilers.set(hasOptionalOldSelf, compiler)
       return compiler
     }
-    return this.#validation.rules.flatMap(declared => {
-      if (declared.rule.trim() === '') return []
-      const compiler = getCompiler(declared.hasOptionalOldSelf)
-      const rule = compiler.rule(declared.rule)
+    return this.#validation.rules.flatMap(ruleSpec => {
+      if (ruleSpec.rule.trim() === '') return []
+      const compiler = getCompiler(ruleSpec.hasOptionalOldSelf)
+      const rule = compiler.compileRule(ruleSpec.rule)
       if (rule === null) return []
-      const message = declared.messageExpression === '' ? null : compiler.message(declared.messageExpression)
+      const message =
+        ruleSpec.messageExpression === '' ? null : compiler.compileMessage(ruleSpec.messageExpression)
       const validMessage = message !== null && message.error === null ? message : null
-      return [{ declared, compiler, rule, message: validMessage, messageCompiler: getCompiler(false) }]
+      return [{ ruleSpec, compiler, rule, message: validMessage, messageCompiler: getCompiler(false) }]
     })
   }
 }

@@ -1,7 +1,7 @@
 import { CelError } from '#shared/cel/index.ts'
 import { rulesBudget } from '#shared/cel/kubernetes/index.ts'
 import { byteLength, isMapping, type JsonObject, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
-import { quoteGo as quote } from '#shared/text/index.ts'
+import { quoteGo } from '#shared/text/index.ts'
 import { Correlation, indexByKey, keyOf } from './correlation.ts'
 import { duplicate, type FieldProblem, forbidden, invalid, omitted, required } from './problem.ts'
 import type { CompiledRule, RuleTree } from './ruleTree.ts'
@@ -109,16 +109,16 @@ class RuleEvaluator {
     }
     for (const compiled of tree.rules) {
       if (this.#budget < 0) return
-      const { rule, declared } = compiled
+      const { rule, ruleSpec } = compiled
       if (rule.error !== null) this.errors.push(invalid(node.path, type, `rule compile error: ${rule.error}`))
-      else if (!rule.usesOldSelf || !isNil(node.old) || declared.hasOptionalOldSelf)
+      else if (!rule.usesOldSelf || !isNil(node.old) || ruleSpec.hasOptionalOldSelf)
         this.#evaluate(tree, compiled, node)
     }
   }
 
   #evaluate(tree: RuleTree, compiled: CompiledRule, node: Node): void {
     const { type } = tree.schema
-    const { compiler, rule, declared } = compiled
+    const { compiler, rule, ruleSpec } = compiled
     const oldSelf = isNil(node.old) ? {} : { oldSelf: node.old }
     const { result, cost } = compiler.evaluate(rule, { self: node.value, ...oldSelf })
     if (cost > this.#budget) {
@@ -126,12 +126,12 @@ class RuleEvaluator {
       return
     }
     this.#budget -= cost
-    if (result instanceof CelError) this.#reportError(result.message, declared, type, node)
+    if (result instanceof CelError) this.#reportError(result.message, ruleSpec, type, node)
     else if (result !== true) this.#reportFailure(tree, compiled, node)
   }
 
-  #reportError(message: string, declared: ValidationRule, type: string, node: Node): void {
-    const name = getRuleName(declared)
+  #reportError(message: string, ruleSpec: ValidationRule, type: string, node: Node): void {
+    const name = getRuleName(ruleSpec)
     if (message.startsWith('no such overload'))
       this.errors.push(
         invalid(
@@ -153,9 +153,9 @@ class RuleEvaluator {
 
   #reportFailure(tree: RuleTree, compiled: CompiledRule, node: Node): void {
     const { type } = tree.schema
-    const { declared, rule } = compiled
-    const relative = resolveFieldPath(declared.fieldPath, tree.schema)
-    const path = relative === '' ? node.path : childPath(node.path, relative)
+    const { ruleSpec, rule } = compiled
+    const relativePath = resolveFieldPath(ruleSpec.fieldPath, tree.schema)
+    const path = relativePath === '' ? node.path : childPath(node.path, relativePath)
     const isRatcheted = !rule.usesOldSelf && (node.ratchet.current ?? node.ratchet.parent)?.isSame === true
     const add = (problem: FieldProblem): void => {
       if (isRatcheted) this.warnings.push(problem.message)
@@ -167,21 +167,21 @@ class RuleEvaluator {
       this.#budget = -1
       return
     }
-    const staticMessage = declared.message.trim()
+    const staticMessage = ruleSpec.message.trim()
     const detail =
       messageResult.type === 'message'
         ? messageResult.message
         : staticMessage === ''
-          ? `failed rule: ${getRuleName(declared)}`
+          ? `failed rule: ${getRuleName(ruleSpec)}`
           : staticMessage
     const displayValue = type === 'object' || type === 'array' ? omitted : node.value
     const value = tree.minor >= scalarValuesMinor ? displayValue : type
-    add(createRuleError(declared.reason, path, value, detail))
+    add(createRuleError(ruleSpec.reason, path, value, detail))
   }
 
   #evaluateMessage(
     tree: RuleTree,
-    { message, messageCompiler, declared }: CompiledRule,
+    { message, messageCompiler, ruleSpec }: CompiledRule,
     node: Node,
   ): Message {
     if (message === null) return { type: 'none' }
@@ -199,7 +199,7 @@ class RuleEvaluator {
     )
       return {
         type: 'outOfBudget',
-        message: `no further validation rules will be run due to call cost exceeds limit for messageExpression: ${quote(declared.messageExpression)}`,
+        message: `no further validation rules will be run due to call cost exceeds limit for messageExpression: ${quoteGo(ruleSpec.messageExpression)}`,
       }
     this.#budget -= cost
     const text = typeof result === 'string' ? result.trim() : ''

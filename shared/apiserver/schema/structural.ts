@@ -27,7 +27,7 @@ export type Resolve = (reference: string) => unknown
 export function readStructural(json: unknown, resolve: Resolve = () => undefined): Structural {
   let fields = fieldsOf(json)
   let name = ''
-  for (let steps = 0; steps < 10; steps += 1) {
+  for (let refDepth = 0; refDepth < 10; refDepth += 1) {
     const reference = referenceOf(fields)
     if (reference === null) break
     const target = resolve(reference)
@@ -39,7 +39,7 @@ export function readStructural(json: unknown, resolve: Resolve = () => undefined
 
 const lastSegment = (reference: string): string => reference.slice(reference.lastIndexOf('/') + 1)
 
-export const resolveIn =
+export const createResolver =
   (schemas: Fields): Resolve =>
   reference =>
     ownValue(schemas, lastSegment(reference))
@@ -74,8 +74,11 @@ export class Structural {
     this.listKeys = stringsOf(json['x-kubernetes-list-map-keys'])
     this.mapType = stringOf(json['x-kubernetes-map-type'])
     this.default = (json.default ?? undefined) as Json | undefined
-    const declared = fieldsOf(json.properties)
-    this.properties = { names: Object.keys(declared), get: field => this.#child(ownValue(declared, field)) }
+    const properties = fieldsOf(json.properties)
+    this.properties = {
+      names: Object.keys(properties),
+      get: field => this.#child(ownValue(properties, field)),
+    }
   }
 
   /** Undefined if `additionalProperties` is unset, and null if it is a boolean. */

@@ -104,7 +104,7 @@ function hasVolume(podSpec: Field, name: string): boolean {
 function validateVolumeMount(mount: Field): Result {
   const container = mount.parent.parent
   const name = mount.get('name')
-  const expression = mount.get('subPathExpr')
+  const subPathExpr = mount.get('subPathExpr')
   // The API server reports the remaining fields without the index of the mount.
   const unindexed = mount.withPath(mount.parent.path)
   const propagation = unindexed.get('mountPropagation')
@@ -113,8 +113,8 @@ function validateVolumeMount(mount: Field): Result {
     !hasVolume(container.parent.parent, name.text) && notFound(name.path, name.text),
     validate(required(), mount.get('mountPath')),
     mount.has('subPath') &&
-      expression.isSet &&
-      expression.invalid('subPathExpr and subPath are mutually exclusive'),
+      subPathExpr.isSet &&
+      subPathExpr.invalid('subPathExpr and subPath are mutually exclusive'),
     validate(fields('subPath subPathExpr', relativePath), unindexed),
     validate(oneOf('Bidirectional', 'HostToContainer', 'None'), propagation),
     propagation.is('Bidirectional') &&
@@ -144,9 +144,9 @@ const handlerRules: Readonly<Record<string, Rule>> = {
 }
 
 const validateHandler: Check = field => {
-  const specified = Object.entries(handlerRules).filter(([name]) => field.has(name))
-  if (specified.length === 0) return field.required('must specify a handler type')
-  return specified.map(([name, rule], index) =>
+  const handlers = Object.entries(handlerRules).filter(([name]) => field.has(name))
+  if (handlers.length === 0) return field.required('must specify a handler type')
+  return handlers.map(([name, rule], index) =>
     index === 0
       ? validate(rule, field.get(name))
       : field.get(name).forbidden('may not specify more than 1 handler type'),

@@ -17,12 +17,13 @@ const fieldRef =
       path.invalid(`error converting fieldPath: ${detail}`)
     if (path.isEmpty) return path.required()
     if (version.isSet && !version.is('v1')) return conversionError(`unsupported pod version: ${version.text}`)
-    const [, map, key = ''] = /^metadata\.(labels|annotations)\['(.*)'\]$/s.exec(path.text) ?? []
-    if (map !== undefined) return qualifiedName(ref.withValue(map === 'labels' ? key : key.toLowerCase()))
+    const [, mapName, key = ''] = /^metadata\.(labels|annotations)\['(.*)'\]$/s.exec(path.text) ?? []
+    if (mapName !== undefined)
+      return qualifiedName(ref.withValue(mapName === 'labels' ? key : key.toLowerCase()))
     // spec.host is the former name of spec.nodeName.
-    const current = path.is('spec.host') ? path.withValue('spec.nodeName') : path
-    if (!current.is(...knownPaths)) return conversionError(`field label not supported: ${path.text}`)
-    return validate(oneOf(...supported), current)
+    const canonicalPath = path.is('spec.host') ? path.withValue('spec.nodeName') : path
+    if (!canonicalPath.is(...knownPaths)) return conversionError(`field label not supported: ${path.text}`)
+    return validate(oneOf(...supported), canonicalPath)
   }
 
 export const envFieldRef: Rule = fieldRef(envPaths)

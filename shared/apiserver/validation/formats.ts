@@ -6,17 +6,17 @@ import {
   dns1035Message,
   dnsLabelErrors,
   dnsSubdomainErrors,
-  inCharacters,
   labelValueErrors,
   pathSegmentErrors,
   qualifiedNameErrors,
+  withCharacterUnit,
 } from '#shared/kube/index.ts'
 import type { Field } from './field.ts'
 import {
   assuming,
   between,
   type Check,
-  compareQuantities,
+  compareAsQuantity,
   each,
   invalidIf,
   nonNegative,
@@ -37,8 +37,8 @@ export const format =
 export const matching = (pattern: RegExp, detail: string): Check =>
   invalidIf(field => !pattern.test(field.text), detail)
 
-export const dnsLabel: Check = format(text => inCharacters(dnsLabelErrors(text)))
-export const dnsSubdomain: Check = format(text => inCharacters(dnsSubdomainErrors(text)))
+export const dnsLabel: Check = format(text => withCharacterUnit(dnsLabelErrors(text)))
+export const dnsSubdomain: Check = format(text => withCharacterUnit(dnsSubdomainErrors(text)))
 export const qualifiedName: Check = format(qualifiedNameErrors)
 export const labelValue: Check = format(labelValueErrors)
 export const pathSegment: Check = format(pathSegmentErrors)
@@ -106,7 +106,7 @@ export const max100Percent: Check = invalidIf(
 )
 
 export const positiveQuantity = (detail: string): Check =>
-  invalidIf(field => compareQuantities(field.value, 0) <= 0, detail)
+  invalidIf(field => compareAsQuantity(field.value, 0) <= 0, detail)
 
 export const noBacksteps: Check = invalidIf(
   ({ text }) => text.split('/').includes('..'),
@@ -126,7 +126,7 @@ export const ipAddress: Check = invalidIf(
 export interface Cidr {
   /** The address as a string of binary digits. */
   readonly bits: string
-  readonly length: number
+  readonly prefixLength: number
 }
 
 /** Null for a malformed CIDR, and for one with leading zeros. */
@@ -136,13 +136,13 @@ export function parseCidr(text: string): Cidr | null {
   if (typeof address === 'string') return null
   return {
     bits: [...address.bytes].map(byte => byte.toString(2).padStart(8, '0')).join(''),
-    length: Number(length),
+    prefixLength: Number(length),
   }
 }
 
 function hasHostBits({ text }: Field): boolean {
   const network = parseCidr(text)
-  return network?.bits.includes('1', network.length) === true
+  return network?.bits.includes('1', network.prefixLength) === true
 }
 
 export const cidr: Rule = [

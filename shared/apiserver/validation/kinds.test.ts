@@ -10,13 +10,19 @@ function run(name: string, fields: object, old?: object, options: object = {}) {
   const createObject = (part: object) =>
     withDefaults(kind, objectOf({ metadata: { name: 'a' }, ...part })).object
   return validateKind({
-    kind, schemaName: `io.k8s.api.${kind.group || 'core'}.v1.${name}`, subresource: '', minor: 36,
-    object: createObject(fields), old: old === undefined ? null : createObject(old), isDryRun: false, isPatch: false,
+    kind,
+    schemaName: `io.k8s.api.${kind.group || 'core'}.v1.${name}`,
+    subresource: '',
+    minor: 36,
+    object: createObject(fields),
+    old: old === undefined ? null : createObject(old),
+    isDryRun: false,
+    isPatch: false,
     ...options,
   })
 }
 
-const problems = (...args: Parameters<typeof run>): readonly string[] =>
+const errorMessages = (...args: Parameters<typeof run>): readonly string[] =>
   run(...args).problems.map(({ message }) => message)
 const errorPaths = (...args: Parameters<typeof run>): readonly string[] =>
   run(...args).problems.map(({ field }) => field)
@@ -35,13 +41,13 @@ it.each([
   ['k'.repeat(254), ['must be no more than 253 characters']],
 ])('validates the ConfigMap or Secret key %j as a file name', (key, errors) => {
   for (const kind of ['ConfigMap', 'Secret'])
-    expect(problems(kind, { data: { [key]: 'eA==' } })).toEqual(
+    expect(errorMessages(kind, { data: { [key]: 'eA==' } })).toEqual(
       errors.map(error => `data[${key}]: Invalid value: ${JSON.stringify(key)}: ${error}`),
     )
 })
 
 it('rejects a key that is in both data and binaryData', () => {
-  expect(problems('ConfigMap', { data: { a: 'x' }, binaryData: { a: 'eA==', 'b ': '' } })).toEqual([
+  expect(errorMessages('ConfigMap', { data: { a: 'x' }, binaryData: { a: 'eA==', 'b ': '' } })).toEqual([
     'data[a]: Invalid value: "a": duplicate of key present in binaryData',
     `binaryData[b ]: Invalid value: "b ": ${keyFormatMessage}`,
   ])
@@ -72,7 +78,7 @@ it.each([
   ],
   ['Secret', { type: 'b' }, { type: 'a' }, ['type: Invalid value: "b": field is immutable']],
 ] as const)('validates an update of a %s to %j from %j', (kind, updated, old, expected) => {
-  expect(problems(kind, updated, old)).toEqual(expected)
+  expect(errorMessages(kind, updated, old)).toEqual(expected)
 })
 
 const container = { name: 'a', image: 'i' }
@@ -97,7 +103,7 @@ it.each([
     'spec.template.spec.volumes[0].hostPath: Forbidden: may not specify more than 1 volume type',
   ],
 ])('denies the Deployment %j', (object, message) => {
-  expect(problems('Deployment', object)).toEqual([message])
+  expect(errorMessages('Deployment', object)).toEqual([message])
 })
 
 it.each([
@@ -111,14 +117,14 @@ it.each([
     ['spec.ports[0].port: Invalid value: 99999: must be between 1 and 65535, inclusive'],
   ],
 ])('checks the ports of the Service %j', (spec, expected) => {
-  expect(problems('Service', { spec })).toEqual(expected)
+  expect(errorMessages('Service', { spec })).toEqual(expected)
 })
 
 it('checks the node port range only outside dry runs, and states the assumption', () => {
   const service = { spec: { type: 'NodePort', ports: [{ port: 80, nodePort: 8080 }] } }
   expect(run('Service', service).assumptions).toEqual([expect.stringContaining('--service-node-port-range')])
-  expect(problems('Service', service, undefined, { isDryRun: true })).toEqual([])
-  expect(problems('Service', service, service)).toEqual([])
+  expect(errorMessages('Service', service, undefined, { isDryRun: true })).toEqual([])
+  expect(errorMessages('Service', service, service)).toEqual([])
 })
 
 it.each([
@@ -140,7 +146,7 @@ describe('updates', () => {
   it('rejects a selector change', () => {
     const old = deployment({ selector: { matchLabels: { a: 'b', c: 'd' } } })
     for (const isPatch of [false, true])
-      expect(problems('Deployment', deployment({}), old, { isPatch })).toEqual([
+      expect(errorMessages('Deployment', deployment({}), old, { isPatch })).toEqual([
         'spec.selector: Invalid value: {"matchLabels":{"a":"b"}}: field is immutable',
       ])
   })
@@ -156,11 +162,11 @@ describe('updates', () => {
     const claim = (storage: string) => ({
       spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } },
     })
-    const bound = { ...claim('1Gi'), status: { phase: 'Bound', capacity: { storage: '1Gi' } } }
+    const boundClaim = { ...claim('1Gi'), status: { phase: 'Bound', capacity: { storage: '1Gi' } } }
     expect(errorPaths('PersistentVolumeClaim', claim('1073741824'), claim('1Gi'))).toEqual([])
     expect(errorPaths('PersistentVolumeClaim', claim('2Gi'), claim('1Gi'))).toEqual(['spec'])
-    expect(errorPaths('PersistentVolumeClaim', claim('2Gi'), bound)).toEqual([])
-    expect(errorPaths('PersistentVolumeClaim', claim('1Mi'), bound)).toEqual([
+    expect(errorPaths('PersistentVolumeClaim', claim('2Gi'), boundClaim)).toEqual([])
+    expect(errorPaths('PersistentVolumeClaim', claim('1Mi'), boundClaim)).toEqual([
       'spec.resources.requests.storage',
     ])
   })
@@ -171,18 +177,22 @@ describe('updates', () => {
     })
     expect(errorPaths('Pod', pod('1.1', '1000m'), pod('1.1', '1'))).toEqual([])
     expect(errorPaths('Pod', pod('1.10', '1'), pod('1.1', '1'))).toEqual(['spec'])
-    const versioned = (version: string) =>
+    const deploymentWithVersion = (version: string) =>
       deployment({
         selector: { matchLabels: { version } },
         template: { metadata: { labels: { version } }, spec: podSpec },
       })
-    expect(errorPaths('Deployment', versioned('1.10'), versioned('1.1'))).toEqual(['spec.selector'])
+    expect(errorPaths('Deployment', deploymentWithVersion('1.10'), deploymentWithVersion('1.1'))).toEqual([
+      'spec.selector',
+    ])
   })
 
   it('allows a Pod patch to omit fields that the cluster added', () => {
     const stored = {
       spec: {
-        nodeName: 'node-1', tolerations: [{ operator: 'Exists' }], volumes: [{ name: 'token' }],
+        nodeName: 'node-1',
+        tolerations: [{ operator: 'Exists' }],
+        volumes: [{ name: 'token' }],
         containers: [
           { name: 'proxy', image: 'p' },
           { ...container, volumeMounts: [{ name: 'token', mountPath: '/t' }] },

@@ -58,7 +58,7 @@ function validateBackend(field: Field): Result {
 const literalPath = format(path => [
   !path.startsWith('/') && 'must be an absolute path',
   ...['//', '/./', '/../', '%2f', '%2F'].map(part => path.includes(part) && `must not contain '${part}'`),
-  ...['/..', '/.'].map(end => path.endsWith(end) && `cannot end with '${end}'`),
+  ...['/..', '/.'].map(suffix => path.endsWith(suffix) && `cannot end with '${suffix}'`),
 ])
 
 function validateIngressPath(field: Field): Result {
@@ -107,20 +107,23 @@ export const ingress: Rule = {
   ],
 }
 
-function validateEndPort(end: Field): Result {
-  const port = end.parent.get('port')
-  if (!port.isSet) return end.invalid('may not be specified when `port` is not specified')
-  if (isString(port)) return end.invalid('may not be specified when `port` is non-numeric')
+function validateEndPort(endPort: Field): Result {
+  const port = endPort.parent.get('port')
+  if (!port.isSet) return endPort.invalid('may not be specified when `port` is not specified')
+  if (isString(port)) return endPort.invalid('may not be specified when `port` is non-numeric')
   return [
-    end.number < port.number && end.invalid('must be greater than or equal to `port`', port.value),
-    portNumber(end),
+    endPort.number < port.number && endPort.invalid('must be greater than or equal to `port`', port.value),
+    portNumber(endPort),
   ]
 }
 
 function isOutsideBlock(exception: Field): boolean {
   const [outer, inner] = [parseCidr(exception.parent.parent.get('cidr').text), parseCidr(exception.text)]
   if (outer === null || inner === null) return false
-  return inner.length <= outer.length || !inner.bits.startsWith(outer.bits.slice(0, outer.length))
+  return (
+    inner.prefixLength <= outer.prefixLength ||
+    !inner.bits.startsWith(outer.bits.slice(0, outer.prefixLength))
+  )
 }
 
 const peers = each([

@@ -150,14 +150,14 @@ function validateDeadlineUpdate(deadline: Field): Result {
 
 function validatePodUpdate(spec: Field): Result {
   const lists = containerLists.map(name => spec.get(name))
-  const resized = lists.find(list => list.items.length !== listOf(list.old).length)
-  if (resized !== undefined) return resized.forbidden('pod updates may not add or remove containers')
+  const changedList = lists.find(list => list.items.length !== listOf(list.old).length)
+  if (changedList !== undefined) return changedList.forbidden('pod updates may not add or remove containers')
   const [tolerationsField, schedulingGates] = [spec.get('tolerations'), spec.get('schedulingGates')]
   const tolerationKeys = new Set(listOf(tolerationsField.value).map(tolerationKey))
   const oldSchedulingGates = new Set(
     listOf(schedulingGates.old).map(schedulingGate => fieldsOf(schedulingGate).name),
   )
-  const mutable = [
+  const mutableFields = [
     ...[...containerLists, 'activeDeadlineSeconds', 'tolerations', 'schedulingGates'],
     // The Priority admission plugin restores these fields from the stored Pod.
     ...['priority', 'preemptionPolicy'].filter(name => !spec.has(name)),
@@ -172,7 +172,8 @@ function validatePodUpdate(spec: Field): Result {
       .filter(name => !oldSchedulingGates.has(name.value))
       .map(name => name.forbidden(`only deletion is allowed, but found new scheduling gate '${name.text}'`)),
     !(
-      isSame(spec.value, spec.old, mutable) && lists.every(list => isSame(list.value, list.old, ['image']))
+      isSame(spec.value, spec.old, mutableFields) &&
+      lists.every(list => isSame(list.value, list.old, ['image']))
     ) &&
       spec.forbidden(
         'pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',

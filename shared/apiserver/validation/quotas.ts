@@ -10,7 +10,7 @@ import {
   resourceQuantity,
 } from './resources.ts'
 import {
-  compareQuantities,
+  compareAsQuantity,
   each,
   entries,
   fields,
@@ -155,7 +155,7 @@ function validateLimitValues(limit: Field, name: string): Result {
   return [
     limitOrder.map(
       ([low, high, errorField, valueField, text]) =>
-        compareQuantities(entry(low).value, entry(high).value) > 0 &&
+        compareAsQuantity(entry(low).value, entry(high).value) > 0 &&
         entry(errorField).invalid(
           text.replace('%s', entry(low).text).replace('%s', entry(high).text),
           entry(valueField).value,
@@ -166,7 +166,7 @@ function validateLimitValues(limit: Field, name: string): Result {
     asNumber(ratio) - maxMinRatio > 1e-9 &&
       ratio.invalid(`ratio ${ratio.text} is greater than max/min = ${maxMinRatio.toFixed(6)}`),
     !allowsOvercommit(name) &&
-      Math.abs(compareQuantities(request.value, defaultLimit.value)) > 0 &&
+      Math.abs(compareAsQuantity(request.value, defaultLimit.value)) > 0 &&
       request.invalid(
         `default value ${defaultLimit.text} must equal to defaultRequest value ${request.text} in ${name}`,
       ),

@@ -1,7 +1,7 @@
 import { qualifiedNameErrors } from '#shared/kube/index.ts'
 import { milliValue } from '#shared/quantity/resourceList.ts'
 import type { Field } from './field.ts'
-import { type Check, compareQuantities, entries, fields, invalidIf, type Rule } from './rules.ts'
+import { type Check, compareAsQuantity, entries, fields, invalidIf, type Rule } from './rules.ts'
 
 export const computeResources = /^((requests|limits)\.)?(cpu|memory)$/
 const containerResources = /^(cpu|memory|ephemeral-storage|hugepages-.*)$/
@@ -36,7 +36,7 @@ export const containerResourceName = (name: string): Rule => [
 ]
 
 export const resourceQuantity = (name: string): Rule => [
-  invalidIf(field => compareQuantities(field.value, 0) < 0, 'must be greater than or equal to 0'),
+  invalidIf(field => compareAsQuantity(field.value, 0) < 0, 'must be greater than or equal to 0'),
   invalidIf(
     ({ quantity }) =>
       (objectCounts.test(name) || (isExtended(name) && !name.startsWith('requests.'))) &&
@@ -47,13 +47,13 @@ export const resourceQuantity = (name: string): Rule => [
   ),
 ]
 
-function requestsWithinLimits(resources: Field): ReturnType<Check> {
+function validateRequests(resources: Field): ReturnType<Check> {
   const [requests, limits] = [resources.get('requests'), resources.get('limits')]
   return requests.keys.map(name => {
     const [request, limit] = [requests.key(name).value, limits.key(name).value]
     if (limit === undefined)
       return !allowsOvercommit(name) && limits.required('Limit must be set for non overcommitable resources')
-    const order = compareQuantities(request, limit)
+    const order = compareAsQuantity(request, limit)
     if (!allowsOvercommit(name) && Math.abs(order) > 0)
       return requests.invalid(`must be equal to ${name} limit of ${limit}`, request)
     return order > 0 && requests.invalid(`must be less than or equal to ${name} limit of ${limit}`, request)
@@ -65,5 +65,5 @@ export const resourceRequirements: Rule = [
     'limits requests',
     entries(name => [containerResourceName(name), resourceQuantity(name)]),
   ),
-  requestsWithinLimits,
+  validateRequests,
 ]

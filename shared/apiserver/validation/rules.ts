@@ -1,6 +1,6 @@
 import { type FieldProblem, notSupported } from '#shared/apiserver/schema/problem.ts'
 import { fieldsOf, isMapping } from '#shared/kube/index.ts'
-import { compareQuantities as compareParsed } from '#shared/quantity/quantity.ts'
+import { compareQuantities } from '#shared/quantity/quantity.ts'
 import { toQuantity } from '#shared/quantity/resourceList.ts'
 import { type Field, isEmpty } from './field.ts'
 
@@ -133,9 +133,9 @@ export const unique =
     findDuplicates(field.items.map(item => item.get(name))).map(value => value.duplicate())
 
 /** NaN if either value is not a quantity. */
-export function compareQuantities(a: unknown, b: unknown): number {
+export function compareAsQuantity(a: unknown, b: unknown): number {
   const [left, right] = [toQuantity(a), toQuantity(b)]
-  return left === null || right === null ? Number.NaN : compareParsed(left, right)
+  return left === null || right === null ? Number.NaN : compareQuantities(left, right)
 }
 
 /** The fields of Pods and PVCs that hold a quantity or a map of quantities. */
@@ -156,7 +156,7 @@ export function isSame(a: unknown, b: unknown, ignored: readonly string[] = [], 
   }
   // An integer can be a number or a bigint.
   const isNumeric = isQuantity || (typeof a !== 'string' && typeof b !== 'string')
-  return (isEmpty(a) && isEmpty(b)) || (isNumeric && compareQuantities(a, b) === 0)
+  return (isEmpty(a) && isEmpty(b)) || (isNumeric && compareAsQuantity(a, b) === 0)
 }
 
 /** Runs `check` only if an update changes the field. Changes to `ignored` children do not count. */

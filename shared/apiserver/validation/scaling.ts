@@ -105,19 +105,20 @@ const metricSources: Readonly<Record<string, Rule>> = {
 
 function validateMetricSpec(spec: Field): Result {
   const type = spec.get('type')
-  const specified = Object.keys(metricSources).filter(name => spec.has(name))
-  const expected = type.text.charAt(0).toLowerCase() + type.text.slice(1)
+  const sourceNames = Object.keys(metricSources).filter(name => spec.has(name))
+  const expectedSource = type.text.charAt(0).toLowerCase() + type.text.slice(1)
   const typeProblems = validate(oneOf('ContainerResource', 'External', 'Object', 'Pods', 'Resource'), type)
   return [
     validate(required([], 'must specify a metric source type'), type),
     typeProblems,
-    specified.slice(0, 1).map(name => validate(metricSources[name] ?? [], spec.get(name))),
+    sourceNames.slice(0, 1).map(name => validate(metricSources[name] ?? [], spec.get(name))),
     typeProblems.length === 0 &&
-      !spec.has(expected) &&
-      spec.get(expected).required('must populate information for the given metric source'),
-    specified.length > 1 &&
-      specified.map(
-        name => name !== expected && spec.get(name).forbidden('must populate the given metric source only'),
+      !spec.has(expectedSource) &&
+      spec.get(expectedSource).required('must populate information for the given metric source'),
+    sourceNames.length > 1 &&
+      sourceNames.map(
+        name =>
+          name !== expectedSource && spec.get(name).forbidden('must populate the given metric source only'),
       ),
   ]
 }

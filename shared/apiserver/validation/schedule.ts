@@ -7,7 +7,7 @@ interface Bounds {
   readonly names?: readonly string[]
 }
 
-const bounds: readonly Bounds[] = [
+const fieldBounds: readonly Bounds[] = [
   { min: 0, max: 59 },
   { min: 0, max: 23 },
   { min: 1, max: 31 },
@@ -24,21 +24,21 @@ function parseValue(text: string, { min, names = [] }: Bounds): number | string 
   return Number(text) < 0 ? `negative number (${Number(text)}) not allowed: ${text}` : Number(text)
 }
 
-function getRangeError(text: string, limits: Bounds): string | null {
-  const [range = '', stepText, ...slashes] = text.split('/')
-  const [low = '', high, ...hyphens] = range.split('-')
+function getRangeError(text: string, bounds: Bounds): string | null {
+  const [range = '', stepText, ...extraSteps] = text.split('/')
+  const [low = '', high, ...extraEnds] = range.split('-')
   const isWildcard = low === '*' || low === '?'
-  const start = isWildcard ? limits.min : parseValue(low, limits)
+  const start = isWildcard ? bounds.min : parseValue(low, bounds)
   if (typeof start === 'string') return start
-  if (!isWildcard && hyphens.length > 0) return `too many hyphens: ${text}`
+  if (!isWildcard && extraEnds.length > 0) return `too many hyphens: ${text}`
   const isOpenEnded = isWildcard || (high === undefined && stepText !== undefined)
-  const end = isOpenEnded ? limits.max : parseValue(high ?? low, limits)
+  const end = isOpenEnded ? bounds.max : parseValue(high ?? low, bounds)
   if (typeof end === 'string') return end
-  if (slashes.length > 0) return `too many slashes: ${text}`
+  if (extraSteps.length > 0) return `too many slashes: ${text}`
   const step = parseValue(stepText ?? '1', { min: 0, max: 0 })
   if (typeof step === 'string') return step
-  if (start < limits.min) return `beginning of range (${start}) below minimum (${limits.min}): ${text}`
-  if (end > limits.max) return `end of range (${end}) above maximum (${limits.max}): ${text}`
+  if (start < bounds.min) return `beginning of range (${start}) below minimum (${bounds.min}): ${text}`
+  if (end > bounds.max) return `end of range (${end}) above maximum (${bounds.max}): ${text}`
   if (start > end) return `beginning of range (${start}) beyond end of range (${end}): ${text}`
   return step === 0 ? `step of range should be a positive number: ${text}` : null
 }
@@ -51,10 +51,10 @@ export function getScheduleError(text: string): string | null {
       ? null
       : `unrecognized descriptor: ${schedule}`
   const parts = schedule.match(/\S+/g) ?? []
-  if (parts.length !== bounds.length)
+  if (parts.length !== fieldBounds.length)
     return `expected exactly 5 fields, found ${parts.length}: [${parts.join(' ')}]`
-  const errors = bounds.flatMap((limits, index) =>
-    (parts[index]?.match(/[^,]+/g) ?? []).map(range => getRangeError(range, limits)),
+  const errors = fieldBounds.flatMap((bounds, index) =>
+    (parts[index]?.match(/[^,]+/g) ?? []).map(range => getRangeError(range, bounds)),
   )
   return errors.find(error => error !== null) ?? null
 }

@@ -28,7 +28,7 @@ const commonRules: Rule = {
   appArmorProfile: profile('AppArmor', 'appArmorProfile', []),
 }
 
-const escalation: Check = context =>
+const validateEscalation: Check = context =>
   context.get('allowPrivilegeEscalation').is(false) && [
     context.get('privileged').is(true) &&
       context.invalid('cannot set `allowPrivilegeEscalation` to false and `privileged` to true'),
@@ -36,7 +36,7 @@ const escalation: Check = context =>
       context.invalid('cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN'),
   ]
 
-export const containerSecurityContext: Rule = [commonRules, escalation]
+export const containerSecurityContext: Rule = [commonRules, validateEscalation]
 
 const sysctlName = matching(
   /^[a-z0-9]([-_a-z0-9]*[a-z0-9])?([./][a-z0-9]([-_a-z0-9]*[a-z0-9])?)*$/,

@@ -94,18 +94,18 @@ const ports: Rule = [
 /** The API server copies `clusterIP` (or the stored IP) to `clusterIPs` and reports errors there. */
 function validateClusterIp(spec: Field): Result {
   const [ip, ips, type] = [spec.get('clusterIP'), spec.get('clusterIPs'), spec.get('type')]
-  const first = ip.withPath(`${ips.path}[0]`)
+  const firstIp = ip.withPath(`${ips.path}[0]`)
   const isChanged = ip.isSet && !ip.is(ip.old)
   if (type.is('ExternalName')) return isChanged && ips.forbidden('may not be set for ExternalName services')
   const isHeadless = (ip.value ?? ip.old) === 'None'
   const hasExplicitIps = !ips.isEmpty && !isSame(ips.value, ips.old)
   return [
-    isChanged && ip.old !== undefined && first.invalid('may not change once set', [ip.value]),
+    isChanged && ip.old !== undefined && firstIp.invalid('may not change once set', [ip.value]),
     spec.get('ports').isEmpty && !isHeadless && spec.get('ports').required(),
     isHeadless &&
       type.is('LoadBalancer', 'NodePort') &&
-      first.invalid(`may not be set to 'None' for ${type.text} services`, 'None'),
-    !isHeadless && validate(ipAddress, first),
+      firstIp.invalid(`may not be set to 'None' for ${type.text} services`, 'None'),
+    !isHeadless && validate(ipAddress, firstIp),
     hasExplicitIps &&
       (ip.isSet
         ? !ips.items[0]?.is(ip.value) && ips.invalid('first value must match `clusterIP`')

@@ -2,7 +2,7 @@ import { at, textAt } from '#shared/kube/index.ts'
 import type { Field } from './field.ts'
 import { dnsSubdomain, labelSelector, positiveQuantity } from './formats.ts'
 import {
-  compareQuantities,
+  compareAsQuantity,
   each,
   immutable,
   isSame,
@@ -18,7 +18,7 @@ import {
 
 const accessMode = oneOf('ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod')
 
-export const claimSpec: Rule = [
+export const pvcSpec: Rule = [
   {
     accessModes: required(
       [
@@ -44,14 +44,14 @@ function validatePvcUpdate(pvc: Field): Result {
   const spec = pvc.get('spec')
   const isBound = textAt(pvc.old, 'status', 'phase') === 'Bound'
   const size = spec.get('resources.requests.storage')
-  const mutable = [
+  const mutableFields = [
     // The API server copies each of the two data source fields to the other.
     ...['resources', 'dataSource', 'dataSourceRef'],
     ...(isBound ? ['volumeAttributesClassName'] : []),
     ...['volumeName', 'storageClassName'].filter(name => spec.get(name).old === undefined),
   ]
   const isChanged =
-    !isSame(spec.value, spec.old, mutable) ||
+    !isSame(spec.value, spec.old, mutableFields) ||
     !isSame(spec.get('resources').value, spec.get('resources').old, isBound ? ['requests'] : [])
   const capacity = at(pvc.old, 'status', 'capacity', 'storage') ?? 0
   return [
@@ -59,11 +59,11 @@ function validatePvcUpdate(pvc: Field): Result {
       spec.forbidden(
         'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims',
       ),
-    compareQuantities(size.value, size.old) < 0 &&
-      compareQuantities(size.value, capacity) <= 0 &&
+    compareAsQuantity(size.value, size.old) < 0 &&
+      compareAsQuantity(size.value, capacity) <= 0 &&
       size.forbidden('field can not be less than status.capacity'),
     validate(immutable, spec.get('volumeMode').withPath('volumeMode')),
   ]
 }
 
-export const persistentVolumeClaim: Rule = [{ spec: claimSpec }, onUpdate(validatePvcUpdate)]
+export const persistentVolumeClaim: Rule = [{ spec: pvcSpec }, onUpdate(validatePvcUpdate)]

@@ -4,7 +4,7 @@ import { annotations, dnsLabel, labels, noBacksteps, relativePath } from './form
 import {
   atLeast,
   between,
-  compareQuantities,
+  compareAsQuantity,
   each,
   fields,
   findDuplicates,
@@ -17,7 +17,7 @@ import {
   validate,
   withDefault,
 } from './rules.ts'
-import { claimSpec } from './storage.ts'
+import { pvcSpec } from './storage.ts'
 
 const fileMode = between(0, 0o777, 'must be a number between 0 and 0777 (octal), both inclusive')
 
@@ -81,7 +81,7 @@ const requireFields = (names: string): Rule => fields(names, required())
 const sources: Readonly<Record<string, Rule>> = {
   emptyDir: {
     sizeLimit: size =>
-      compareQuantities(size.value, 0) < 0 &&
+      compareAsQuantity(size.value, 0) < 0 &&
       size.forbidden('SizeLimit field must be a valid resource quantity'),
   },
   hostPath: {
@@ -127,7 +127,7 @@ const sources: Readonly<Record<string, Rule>> = {
   scaleIO: requireFields('gateway system'),
   csi: requireFields('driver'),
   ephemeral: {
-    volumeClaimTemplate: required({ metadata: { annotations, labels }, spec: withDefault({}, claimSpec) }),
+    volumeClaimTemplate: required({ metadata: { annotations, labels }, spec: withDefault({}, pvcSpec) }),
   },
   image: [],
 }

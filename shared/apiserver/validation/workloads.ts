@@ -28,7 +28,7 @@ import {
   validate,
   when,
 } from './rules.ts'
-import { claimSpec } from './storage.ts'
+import { pvcSpec } from './storage.ts'
 
 const labelMismatch = (spec: Field): Result =>
   spec.get('template.metadata.labels').invalid('`selector` does not match template `labels`')
@@ -210,7 +210,7 @@ export const statefulSet: Rule = {
       ),
       updateStrategy: statefulSetStrategy,
       persistentVolumeClaimRetentionPolicy: fields('whenDeleted whenScaled', oneOf('Retain', 'Delete')),
-      volumeClaimTemplates: since(36, onCreate(each({ spec: claimSpec }))),
+      volumeClaimTemplates: since(36, onCreate(each({ spec: pvcSpec }))),
       ...countRules,
       'ordinals.start': nonNegative,
       serviceName: since(36, onCreate(optional(dnsLabel))),

@@ -19,7 +19,7 @@ export interface PodWarningInput {
  * The kinds whose Pod template the API server warns about, and whether their Pods are named after the object.
  * Source: kubernetes, WarningsOnCreate and WarningsOnUpdate of each kind in pkg/registry.
  */
-const isPodNamePrefix: Readonly<Record<string, boolean>> = {
+const prefixesPodNames: Readonly<Record<string, boolean>> = {
   'apps/Deployment': true,
   'apps/ReplicaSet': true,
   'apps/StatefulSet': false,
@@ -38,11 +38,11 @@ export function podWarnings(input: PodWarningInput): readonly string[] {
       ...nameWarnings(object, "this is used in the Pod's hostname"),
       ...specWarnings(rootField(object, null, minor)),
     ]
-  const [group = '', name = ''] = kind.split('/')
-  const path = kindInfo({ group, kind: name }).podTemplate
-  if (path === undefined || !Object.hasOwn(isPodNamePrefix, kind)) return []
+  const [group = '', kindName = ''] = kind.split('/')
+  const path = kindInfo({ group, kind: kindName }).podTemplate
+  if (path === undefined || !Object.hasOwn(prefixesPodNames, kind)) return []
   return [
-    ...(old === null && isPodNamePrefix[kind]
+    ...(old === null && prefixesPodNames[kind]
       ? nameWarnings(object, 'this is used in Pod names and hostnames')
       : []),
     ...(old === null || isNewGeneration(input) ? templateWarnings(input, path) : []),
@@ -72,11 +72,11 @@ function* templateWarnings({ kind, object, old, minor }: PodWarningInput, path: 
 
 /** The generation increases when the spec changes, and for a Deployment also when its annotations change. */
 function isNewGeneration({ kind, object, old }: PodWarningInput): boolean {
-  const annotations = (value: JsonObject | null): unknown =>
+  const annotationsOf = (value: JsonObject | null): unknown =>
     fieldsOf(fieldsOf(value).metadata).annotations ?? {}
   const field = kind === '/PodTemplate' ? 'template' : 'spec'
   if (!isEqual(object[field] ?? null, old?.[field] ?? null)) return true
-  return kind === 'apps/Deployment' && !isEqual(annotations(object), annotations(old))
+  return kind === 'apps/Deployment' && !isEqual(annotationsOf(object), annotationsOf(old))
 }
 
 const maxCompletions = 100_000

@@ -56,6 +56,6 @@ const deprecatedAnnotations: Readonly<Record<string, string>> = {
 
 /** Empty values count as duplicates too. */
 function duplicateWarnings(values: readonly Field[], label: string): readonly string[] {
-  const quoted = ({ text }: Field): string => JSON.stringify(text)
-  return findDuplicates(values, quoted).map(value => `${value.path}: duplicate ${label} ${quoted(value)}`)
+  const quote = ({ text }: Field): string => JSON.stringify(text)
+  return findDuplicates(values, quote).map(value => `${value.path}: duplicate ${label} ${quote(value)}`)
 }

@@ -42,14 +42,14 @@ function overlapWarnings(volume: Fields): readonly string[] {
     findOverlaps([toFiles(items, '')]).map(item => `volume ${name} (${label}): overlapping paths: ${item}`)
   const { configMap, secret, downwardAPI, projected } = volume
   return [
-    ...checkSource(`ConfigMap ${quoted(fieldsOf(configMap).name)}`, fieldsOf(configMap).items),
-    ...checkSource(`Secret ${quoted(fieldsOf(secret).secretName)}`, fieldsOf(secret).items),
+    ...checkSource(`ConfigMap ${quote(fieldsOf(configMap).name)}`, fieldsOf(configMap).items),
+    ...checkSource(`Secret ${quote(fieldsOf(secret).secretName)}`, fieldsOf(secret).items),
     ...checkSource('DownwardAPI', fieldsOf(downwardAPI).items),
     ...(isMapping(projected) ? projectedWarnings(projected, name) : []),
   ]
 }
 
-const quoted = (value: unknown): string => JSON.stringify(stringOf(value))
+const quote = (value: unknown): string => JSON.stringify(stringOf(value))
 
 function projectedWarnings(projected: Fields, name: string): readonly string[] {
   const sources = listOf(projected.sources).map(fieldsOf)
@@ -67,21 +67,21 @@ function projectedWarnings(projected: Fields, name: string): readonly string[] {
 function getProjectedFiles(source: Fields): readonly VolumeFile[] {
   const { configMap, secret, downwardAPI, serviceAccountToken, clusterTrustBundle, podCertificate } = source
   if (isMapping(configMap) && Array.isArray(configMap.items))
-    return toFiles(configMap.items, `ConfigMap ${quoted(configMap.name)}`)
+    return toFiles(configMap.items, `ConfigMap ${quote(configMap.name)}`)
   if (isMapping(secret) && Array.isArray(secret.items))
-    return toFiles(secret.items, `Secret ${quoted(secret.name)}`)
+    return toFiles(secret.items, `Secret ${quote(secret.name)}`)
   if (isMapping(downwardAPI) && Array.isArray(downwardAPI.items))
     return toFiles(downwardAPI.items, 'DownwardAPI')
   if (isMapping(serviceAccountToken))
     return [{ path: stringOf(serviceAccountToken.path), source: 'ServiceAccountToken' }]
   if (isMapping(clusterTrustBundle)) {
     const { name, signerName, path } = clusterTrustBundle
-    return [{ path: stringOf(path), source: `ClusterTrustBundle ${quoted(name ?? signerName)}` }]
+    return [{ path: stringOf(path), source: `ClusterTrustBundle ${quote(name ?? signerName)}` }]
   }
-  return isMapping(podCertificate) ? certificatePaths(podCertificate) : []
+  return isMapping(podCertificate) ? getCertificateFiles(podCertificate) : []
 }
 
-function certificatePaths(certificate: Fields): readonly VolumeFile[] {
+function getCertificateFiles(certificate: Fields): readonly VolumeFile[] {
   const files: readonly (readonly [unknown, string])[] = [
     [certificate.certificateChainPath, 'PodCertificate chain'],
     [certificate.keyPath, 'PodCertificate key'],

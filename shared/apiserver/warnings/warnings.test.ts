@@ -7,24 +7,24 @@ const json = (value: object): JsonObject => value as unknown as JsonObject
 const spec = { topologySpreadConstraints: [{ topologyKey: 'zone' }] }
 const deployment = (overrides: object = {}): JsonObject =>
   json({ metadata: { name: 'd' }, spec: { template: { spec }, ...overrides } })
-const noSelector =
+const nullSelectorWarning =
   '.topologySpreadConstraints[0].labelSelector: a null labelSelector results in matching no pod'
 
 // test/cases/admission/own/O16.yaml verifies these messages against a real API server.
 describe('podWarnings', () => {
   it.each([
-    ['a pod', { kind: '/Pod', object: json({ spec }), old: null }, [`spec${noSelector}`]],
+    ['a pod', { kind: '/Pod', object: json({ spec }), old: null }, [`spec${nullSelectorWarning}`]],
     ['an update of a pod', { kind: '/Pod', object: json({ spec }), old: json({}) }, []],
     [
       'a deployment',
       { kind: 'apps/Deployment', object: deployment(), old: null },
-      [`spec.template.spec${noSelector}`],
+      [`spec.template.spec${nullSelectorWarning}`],
     ],
     ['an unchanged deployment', { kind: 'apps/Deployment', object: deployment(), old: deployment() }, []],
     [
       'a deployment changed outside its template',
       { kind: 'apps/Deployment', object: deployment({ replicas: 2 }), old: deployment() },
-      [`spec.template.spec${noSelector}`],
+      [`spec.template.spec${nullSelectorWarning}`],
     ],
     ['a kind without pods', { kind: '/ConfigMap', object: deployment(), old: null }, []],
     ['a malformed pod', { kind: '/Pod', object: json({ spec: [1], metadata: 'x' }), old: null }, []],

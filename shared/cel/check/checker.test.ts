@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { plainEnvironment } from '#test/support/cel.ts'
-import { typeText } from './types.ts'
+import { formatRuntimeType } from './types.ts'
 
 const typeOf = (source: string): string => {
   const { issues, type } = plainEnvironment().compile(source)
-  return issues.length === 0 ? typeText(type) : issues.map(({ message }) => message).join('; ')
+  return issues.length === 0 ? formatRuntimeType(type) : issues.map(({ message }) => message).join('; ')
 }
 
 describe('types of expressions', () => {

@@ -20,7 +20,7 @@ export interface CheckOptions {
   readonly homogeneousLiterals: boolean
 }
 
-export interface Checked {
+export interface CheckedExpr {
   readonly expr: Expr
   /** Types by node ID. Unresolved type parameters become `dyn`. */
   readonly types: ReadonlyMap<number, Type>
@@ -31,7 +31,7 @@ export interface Checked {
 }
 
 /** Type-checks an expression and resolves its references. */
-export function check(expr: Expr, declarations: Declarations, options: CheckOptions): Checked {
+export function check(expr: Expr, declarations: Declarations, options: CheckOptions): CheckedExpr {
   return new Checker(declarations, options).run(expr)
 }
 
@@ -55,7 +55,7 @@ class Checker {
     this.#options = options
   }
 
-  run(expr: Expr): Checked {
+  run(expr: Expr): CheckedExpr {
     this.#check(expr)
     const resolved = new Map<number, Type>()
     for (const [id, type] of this.#types) resolved.set(id, this.#substitutions.apply(type, true))
@@ -83,13 +83,13 @@ class Checker {
       case 'select':
         return this.#checkSelect(expr)
       case 'call':
-        return this.#call(expr)
+        return this.#checkCall(expr)
       case 'list':
-        return this.#list(expr)
+        return this.#checkList(expr)
       case 'map':
-        return this.#map(expr)
+        return this.#checkMap(expr)
       case 'struct':
-        return this.#struct(expr)
+        return this.#checkStruct(expr)
       case 'comprehension':
         return this.#checkComprehension(expr)
     }
@@ -103,7 +103,7 @@ class Checker {
       this.#references.set(expr.id, { type: 'variable', name })
       return variable
     }
-    const namedType = this.#declarations.provider.findStruct(name) ?? this.#declarations.typeNamed(name)
+    const namedType = this.#declarations.provider.findStruct(name) ?? this.#declarations.findType(name)
     if (namedType === undefined) return null
     this.#references.set(expr.id, { type: 'typeName', of: namedType })
     return types.type(namedType)
@@ -157,7 +157,7 @@ class Checker {
     }
   }
 
-  #call(expr: Expr & { kind: 'call' }): Type {
+  #checkCall(expr: Expr & { kind: 'call' }): Type {
     if (expr.name === operators.optSelect) return this.#checkOptionalSelect(expr)
     for (const argument of expr.args) this.#check(argument)
     const name = expr.name.startsWith('.') ? expr.name.slice(1) : expr.name
@@ -181,7 +181,7 @@ class Checker {
     const isLogical = name === operators.and || name === operators.or
     const resolution = isLogical
       ? this.#checkLogical(operands, argTypes, signatures)
-      : this.#resolve(signatures, argTypes, target !== null)
+      : this.#resolveOverload(signatures, argTypes, target !== null)
     if (resolution === null) {
       if (!isLogical) this.#reportNoOverload(expr.at, name, argTypes, target !== null)
       return types.error
@@ -205,7 +205,7 @@ class Checker {
     return isValid ? { overloads: signature === undefined ? [] : [signature.id], result: types.bool } : null
   }
 
-  #resolve(
+  #resolveOverload(
     signatures: readonly Signature[],
     argTypes: readonly Type[],
     isMember: boolean,
@@ -214,12 +214,12 @@ class Checker {
     let result: Type | null = null
     for (const signature of signatures) {
       if (signature.member !== isMember) continue
-      const fresh = this.#instantiate(signature)
-      const substitutions = assignAll(this.#substitutions, argTypes, fresh.args)
+      const instance = this.#instantiate(signature)
+      const substitutions = assignAll(this.#substitutions, argTypes, instance.args)
       if (substitutions === null) continue
       this.#substitutions = substitutions
       overloads.push(signature.id)
-      const candidate = substitutions.apply(fresh.result)
+      const candidate = substitutions.apply(instance.result)
       if (result === null) result = candidate
       else if (result.kind !== 'dyn' && !isSameType(candidate, result)) result = types.dyn
     }
@@ -258,24 +258,24 @@ class Checker {
     return this.#substitutions.apply(result)
   }
 
-  #list({ elements, optional }: Expr & { kind: 'list' }): Type {
+  #checkList({ elements, optional }: Expr & { kind: 'list' }): Type {
     let joined: Type | null = null
     for (const [index, element] of elements.entries()) {
       const type = this.#check(element)
       const elementType = optional.includes(index) ? this.#unwrapOptional(element, type) : type
-      joined = this.#join(element, joined, elementType)
+      joined = this.#joinTypes(element, joined, elementType)
     }
     return types.list(joined ?? this.#newTypeVariable())
   }
 
-  #map({ entries }: Expr & { kind: 'map' }): Type {
+  #checkMap({ entries }: Expr & { kind: 'map' }): Type {
     let key: Type | null = null
     let value: Type | null = null
     for (const entry of entries) {
-      key = this.#join(entry.key, key, this.#check(entry.key))
+      key = this.#joinTypes(entry.key, key, this.#check(entry.key))
       const type = this.#check(entry.value)
       const valueType = entry.optional ? this.#unwrapOptional(entry.value, type) : type
-      value = this.#join(entry.value, value, valueType)
+      value = this.#joinTypes(entry.value, value, valueType)
     }
     return types.map(key ?? this.#newTypeVariable(), value ?? this.#newTypeVariable())
   }
@@ -287,7 +287,7 @@ class Checker {
     return inner ?? type
   }
 
-  #join(expr: Expr, previous: Type | null, current: Type): Type {
+  #joinTypes(expr: Expr, previous: Type | null, current: Type): Type {
     if (previous === null) return current
     if (this.#isAssignable(previous, current)) return moreGeneral(previous, current)
     if (!this.#options.homogeneousLiterals) return types.dyn
@@ -295,7 +295,7 @@ class Checker {
     return types.error
   }
 
-  #struct(expr: Expr & { kind: 'struct' }): Type {
+  #checkStruct(expr: Expr & { kind: 'struct' }): Type {
     const name = expr.typeName.startsWith('.') ? expr.typeName.slice(1) : expr.typeName
     const type = this.#declarations.provider.findStruct(name)
     if (type === undefined) {

@@ -21,7 +21,7 @@ export interface Declarations {
   /** Returns a function's overloads in resolution order. */
   signatures(name: string): readonly Signature[] | undefined
   /** Resolves a type identifier, such as `int` or `net.IP`. */
-  typeNamed(name: string): Type | undefined
+  findType(name: string): Type | undefined
   readonly provider: TypeProvider
 }
 

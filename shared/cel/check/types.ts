@@ -96,10 +96,10 @@ export function runtimeTypeName(type: Type): string {
 }
 
 /** Formats a type with runtime names and parameters, as in result type errors. */
-export function typeText(type: Type): string {
+export function formatRuntimeType(type: Type): string {
   const parameters = parametersOf(type)
   const name = runtimeTypeName(type)
-  return parameters.length === 0 ? name : `${name}(${parameters.map(typeText).join(', ')})`
+  return parameters.length === 0 ? name : `${name}(${parameters.map(formatRuntimeType).join(', ')})`
 }
 
 export const isSameType = (a: Type, b: Type): boolean =>
@@ -138,18 +138,18 @@ function withParameters(type: Type, parameters: readonly Type[]): Type {
 
 /** Type parameter bindings. Immutable, so a failed unification needs no rollback. */
 export class Substitutions {
-  readonly #bound: ReadonlyMap<string, Type>
+  readonly #bindings: ReadonlyMap<string, Type>
 
-  constructor(bound: ReadonlyMap<string, Type> = new Map()) {
-    this.#bound = bound
+  constructor(bindings: ReadonlyMap<string, Type> = new Map()) {
+    this.#bindings = bindings
   }
 
   find(type: Type): Type | undefined {
-    return type.kind === 'param' ? this.#bound.get(type.name) : undefined
+    return type.kind === 'param' ? this.#bindings.get(type.name) : undefined
   }
 
   with(name: string, type: Type): Substitutions {
-    return new Substitutions(new Map(this.#bound).set(name, type))
+    return new Substitutions(new Map(this.#bindings).set(name, type))
   }
 
   /** Substitutes bound parameters. Unbound ones are kept, or become `dyn` with `unknownToDyn`. */

@@ -7,7 +7,7 @@ import { formatType, isSameType, type Type, types, unwrapOptionalType } from './
 
 export interface ValidateOptions {
   /** Validates duration, timestamp and regex literals, as Kubernetes does since 1.29. */
-  readonly literals: boolean
+  readonly checkLiterals: boolean
 }
 
 /**
@@ -17,7 +17,7 @@ export interface ValidateOptions {
 export function validate(
   expr: Expr,
   nodeTypes: ReadonlyMap<number, Type>,
-  { literals: checkLiterals }: ValidateOptions,
+  { checkLiterals }: ValidateOptions,
 ): readonly Issue[] {
   const nodes: CollectedNodes = { calls: [], lists: [], maps: [] }
   collect(expr, false, nodes)

@@ -87,9 +87,9 @@ export function toNamespaceJson(namespace: unknown): JsonFields {
     toRecord(namespaceMetadata.map(name => [name, allMetadata[name]] as const)),
   )
   // The API server serializes this field even if it is unset.
-  const created = ['creationTimestamp', allMetadata.creationTimestamp ?? null] as const
+  const timestampEntry = ['creationTimestamp', allMetadata.creationTimestamp ?? null] as const
   return toRecord([
-    ['metadata', toRecord([...Object.entries(visibleMetadata), created])],
+    ['metadata', toRecord([...Object.entries(visibleMetadata), timestampEntry])],
     ['spec', fieldsOf(spec)],
     ['status', fieldsOf(status)],
   ])

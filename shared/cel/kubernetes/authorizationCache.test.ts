@@ -3,8 +3,8 @@ import type { AuthorizationQuery } from '#shared/rbac/request.ts'
 import { AuthorizationCache, toAccessReviewSpec } from './index.ts'
 
 const ada = { username: 'ada', groups: ['devs'], extra: new Map([['scopes', ['a']]]) }
-const path: AuthorizationQuery = { kind: 'path', subject: ada, verb: 'get', path: '/healthz' }
-const resource: AuthorizationQuery = {
+const pathQuery: AuthorizationQuery = { kind: 'path', subject: ada, verb: 'get', path: '/healthz' }
+const resourceQuery: AuthorizationQuery = {
   kind: 'resource',
   subject: { username: 'ada', uid: '7', groups: [] },
   verb: 'list',
@@ -23,17 +23,17 @@ describe('AuthorizationCache', () => {
   it('returns a decision only for an identical query', () => {
     const cache = new AuthorizationCache()
     const decision = { decision: 'allow', reason: 'allowed by RBAC' } as const
-    cache.add(path, decision)
-    expect(cache.lookUp({ ...path, subject: { ...ada } })).toBe(decision)
-    expect(cache.lookUp({ ...path, verb: 'post' })).toBeUndefined()
-    expect(cache.lookUp({ ...path, subject: { ...ada, groups: [] } })).toBeUndefined()
-    expect(cache.lookUp(resource)).toBeUndefined()
+    cache.add(pathQuery, decision)
+    expect(cache.lookUp({ ...pathQuery, subject: { ...ada } })).toBe(decision)
+    expect(cache.lookUp({ ...pathQuery, verb: 'post' })).toBeUndefined()
+    expect(cache.lookUp({ ...pathQuery, subject: { ...ada, groups: [] } })).toBeUndefined()
+    expect(cache.lookUp(resourceQuery)).toBeUndefined()
   })
 })
 
 describe('toAccessReviewSpec', () => {
   it('builds nonResourceAttributes for a path', () => {
-    expect(toAccessReviewSpec(path)).toEqual({
+    expect(toAccessReviewSpec(pathQuery)).toEqual({
       user: 'ada',
       groups: ['devs'],
       extra: { scopes: ['a'] },
@@ -42,7 +42,7 @@ describe('toAccessReviewSpec', () => {
   })
 
   it('omits empty resource attributes', () => {
-    expect(toAccessReviewSpec(resource)).toEqual({
+    expect(toAccessReviewSpec(resourceQuery)).toEqual({
       user: 'ada',
       uid: '7',
       groups: [],

@@ -44,11 +44,11 @@ export function toAccessReviewSpec(query: AuthorizationQuery): Readonly<Record<s
     ...(extra === undefined ? {} : { extra: Object.fromEntries(extra) }),
     ...(query.kind === 'path'
       ? { nonResourceAttributes: { path: query.path, verb: query.verb } }
-      : { resourceAttributes: resourceAttributes(query.verb, query.resource) }),
+      : { resourceAttributes: toResourceAttributes(query.verb, query.resource) }),
   }
 }
 
-function resourceAttributes(
+function toResourceAttributes(
   verb: string,
   { fieldSelector, labelSelector, ...resource }: ResourceAttributes,
 ): Readonly<Record<string, unknown>> {

@@ -1,7 +1,7 @@
 import type { AuthorizationQuery } from '#shared/rbac/request.ts'
 import { type Compiled, perExpressionLimit } from '../environment.ts'
 import { PendingAuthorizationError } from '../libraries/authorizer.ts'
-import type { Observed } from '../run/frame.ts'
+import type { NodeObservation } from '../run/frame.ts'
 import { CelError, type Value } from '../values/value.ts'
 import { type AdmissionInput, createActivation } from './activation.ts'
 import { type DeclaredVariables, LazyVariables } from './variables.ts'
@@ -25,14 +25,14 @@ export type Outcome =
       readonly value: Value
       /** Includes the cost of any variables that this expression was the first to use. */
       readonly cost: number
-      readonly trace: ReadonlyMap<number, Observed>
+      readonly trace: ReadonlyMap<number, NodeObservation>
     }
   | {
       readonly kind: 'error'
       /** The API server's error message. */
       readonly message: string
       readonly cost: number
-      readonly trace: ReadonlyMap<number, Observed>
+      readonly trace: ReadonlyMap<number, NodeObservation>
     }
   /** No further expressions in the group are evaluated. */
   | { readonly kind: 'outOfBudget'; readonly message: string }
@@ -73,7 +73,7 @@ export class EvaluationGroup {
 
   evaluate(compiled: Compiled): Outcome {
     if (this.#remaining < 0) return { kind: 'outOfBudget', message: outOfBudgetMessage }
-    const emptyTrace: ReadonlyMap<number, Observed> = new Map()
+    const emptyTrace: ReadonlyMap<number, NodeObservation> = new Map()
     if (compiled.issues.length > 0)
       return { kind: 'error', message: `compilation error: ${compiled.message}`, cost: 0, trace: emptyTrace }
     try {

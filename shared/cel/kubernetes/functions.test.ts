@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { listFunctions } from './functions.ts'
 
-const find = (minor: number, name: string) => listFunctions(minor).find(entry => entry.name === name)
+const findFunction = (minor: number, name: string) => listFunctions(minor).find(entry => entry.name === name)
 
 describe('listFunctions', () => {
   it.each([
@@ -14,11 +14,11 @@ describe('listFunctions', () => {
     ['has', 26, true],
     ['transformList', 31, false],
   ])('%s is available in 1.%i: %s', (name, minor, isAvailable) =>
-    expect(find(minor, name) !== undefined).toBe(isAvailable),
+    expect(findFunction(minor, name) !== undefined).toBe(isAvailable),
   )
 
   it('includes receivers and the signature', () => {
-    expect(find(36, 'startsWith')).toEqual({
+    expect(findFunction(36, 'startsWith')).toEqual({
       name: 'startsWith',
       isMember: true,
       receivers: ['string'],

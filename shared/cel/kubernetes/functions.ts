@@ -1,4 +1,4 @@
-import { typeText } from '../check/types.ts'
+import { formatRuntimeType } from '../check/types.ts'
 import { standardFunctions } from '../environment.ts'
 import { comprehensionLibrary } from '../libraries/comprehensions.ts'
 import { kubernetesLibraries } from '../libraries/index.ts'
@@ -47,21 +47,25 @@ export function listFunctions(minor: number): readonly KnownFunction[] {
     ({ since, until = Number.POSITIVE_INFINITY }) => since <= minor && minor < until,
   )
   const definitions = [...standardFunctions, ...libraries.flatMap(({ functions = [] }) => functions)]
-  const callable = definitions.filter(({ name }) => /^[a-z][\w.]*$/i.test(name))
-  const groups = Map.groupBy(callable, ({ name, member }) => `${name} ${member}`)
+  const nonOperators = definitions.filter(({ name }) => /^[a-z][\w.]*$/i.test(name))
+  const groups = Map.groupBy(nonOperators, ({ name, member }) => `${name} ${member}`)
   const entries = [...groups.values()].flatMap((group): readonly KnownFunction[] => {
     const [first] = group
     if (first === undefined) return []
     const { name, member, args, result } = first
-    const parameters = (member ? args.slice(1) : args).map(typeText).join(', ')
+    const parameters = (member ? args.slice(1) : args).map(formatRuntimeType).join(', ')
     const receivers = member
       ? [
           ...new Set(
-            group.flatMap(({ args: [receiver] }) => (receiver === undefined ? [] : [typeText(receiver)])),
+            group.flatMap(({ args: [receiver] }) =>
+              receiver === undefined ? [] : [formatRuntimeType(receiver)],
+            ),
           ),
         ]
       : []
-    return [{ name, isMember: member, receivers, signature: `(${parameters}) -> ${typeText(result)}` }]
+    return [
+      { name, isMember: member, receivers, signature: `(${parameters}) -> ${formatRuntimeType(result)}` },
+    ]
   })
   const availableMacros = macros.filter(({ since }) => since <= minor)
   const macroNames = new Set(availableMacros.map(({ name }) => name))

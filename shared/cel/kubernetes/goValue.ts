@@ -1,6 +1,6 @@
 import { quoteGo } from '#shared/text/index.ts'
 import { ConcatList, isLiteralList, StringList } from '../values/containers.ts'
-import { goLiteral, goPlain, goPointer, goQuoted } from '../values/goFormat.ts'
+import { formatGoLiteral, formatGoPointer, formatGoQuoted, formatGoValue } from '../values/goFormat.ts'
 import { goTypeName } from '../values/goTypes.ts'
 import {
   CelError,
@@ -42,13 +42,13 @@ export class ForeignValue {
 
   /** Formats like Go's `%v`. */
   toString(): string {
-    return this.value instanceof CelError ? this.value.message : goPlain(this.value)
+    return this.value instanceof CelError ? this.value.message : formatGoValue(this.value)
   }
 
   /** Formats like Go's `%#v`. */
   get literal(): string {
     const { type, value } = this
-    return value instanceof CelError || type.startsWith('*') ? goPointer(type) : goLiteral(value)
+    return value instanceof CelError || type.startsWith('*') ? formatGoPointer(type) : formatGoLiteral(value)
   }
 }
 
@@ -129,7 +129,7 @@ function convertField(value: Value): GoValue | CelError {
   for (const key of unwrapped.keys()) {
     const name = toGoValue(key)
     if (typeof name !== 'string')
-      return new CelError(`map key ${goQuoted(key)} is of type ${goTypeName(key)}, not string`)
+      return new CelError(`map key ${formatGoQuoted(key)} is of type ${goTypeName(key)}, not string`)
     entries[name] = toGoValue(unwrapped.get(key) ?? null)
   }
   return entries

@@ -157,7 +157,7 @@ export const kyvernoDialects: Readonly<Record<'validate' | 'mutate', Dialect>> =
 }
 
 /** The values of the dialect's variables, for `AdmissionInput.extras`. */
-export function kyvernoValues(host: KyvernoHost): ReadonlyMap<string, Value> {
+export function createKyvernoValues(host: KyvernoHost): ReadonlyMap<string, Value> {
   const { allowedImages, allowedValues } = host
   const values = new Map<string, Value>(hostTypes.map(([name, type]) => [name, new HostValue(type, host)]))
   return values.set('exceptions', fromJson({ allowedImages, allowedValues }))

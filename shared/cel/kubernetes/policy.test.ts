@@ -43,8 +43,8 @@ const input: AdmissionInput = {
 const createCompiler = (options: { readonly hasParams?: boolean } = {}): PolicyCompiler =>
   new PolicyCompiler({ minor: 36, hasParams: options.hasParams ?? true })
 
-function createGroup(policy: PolicyCompiler, overrides: Partial<AdmissionInput> = {}, budget = 10_000_000) {
-  return new EvaluationGroup({ input: { ...input, ...overrides }, variables: policy.variables, budget })
+function createGroup(compiler: PolicyCompiler, overrides: Partial<AdmissionInput> = {}, budget = 10_000_000) {
+  return new EvaluationGroup({ input: { ...input, ...overrides }, variables: compiler.variables, budget })
 }
 
 describe('PolicyCompiler', () => {
@@ -70,15 +70,15 @@ describe('PolicyCompiler', () => {
     ['newPolicyMatchCondition', 'variables.x', "reference to 'variables'"],
     ['validation', 'Object{} == Object{}', "reference to 'Object'"],
     ['validation', "jsonpatch.escapeKey('a') == ''", "reference to 'jsonpatch'"],
-  ] as const)('reports an undeclared reference in %s %s', (role, expression, part) => {
-    expect(createCompiler().compile(role, expression).message).toContain(part)
+  ] as const)('reports an undeclared reference in %s %s', (role, expression, expectedMessage) => {
+    expect(createCompiler().compile(role, expression).message).toContain(expectedMessage)
   })
 
   it('allows params in all policy match conditions, and variables in stored policies', () => {
-    const policy = createCompiler()
-    policy.addVariable('x', '1')
-    expect(policy.compile('newPolicyMatchCondition', 'params == null').message).toBe('')
-    expect(policy.compile('policyMatchCondition', 'variables.x == 1').message).toBe('')
+    const compiler = createCompiler()
+    compiler.addVariable('x', '1')
+    expect(compiler.compile('newPolicyMatchCondition', 'params == null').message).toBe('')
+    expect(compiler.compile('policyMatchCondition', 'variables.x == 1').message).toBe('')
   })
 
   it('declares params only if the policy has a paramKind', () => {
@@ -94,23 +94,25 @@ describe('PolicyCompiler', () => {
 
   it('type-checks against a schema if one is provided', () => {
     const structs = new Map([['T', new Map([['spec', types.int]])]])
-    const typed = { provider: createTypeProvider(structs), object: types.struct('T') }
-    const policy = new PolicyCompiler({ minor: 36, hasParams: false, typed })
-    expect(policy.compile('validation', 'object.missing == 1').message).toContain("undefined field 'missing'")
-    expect(policy.compile('validation', 'object.spec == 1').message).toBe('')
+    const schemaTypes = { provider: createTypeProvider(structs), object: types.struct('T') }
+    const compiler = new PolicyCompiler({ minor: 36, hasParams: false, schemaTypes })
+    expect(compiler.compile('validation', 'object.missing == 1').message).toContain(
+      "undefined field 'missing'",
+    )
+    expect(compiler.compile('validation', 'object.spec == 1').message).toBe('')
     // The API server's type checker does not declare `authorizer.requestResource`.
     expect(
-      policy.compile('validation', "authorizer.requestResource.check('get').allowed()").message,
+      compiler.compile('validation', "authorizer.requestResource.check('get').allowed()").message,
     ).toContain('authorizer')
   })
 })
 
 describe('variables', () => {
   it('are evaluated once and charged to the first expression that uses them', () => {
-    const policy = createCompiler()
-    policy.addVariable('sum', 'object.spec.list.map(x, x * 2).sum()')
-    const usesSum = policy.compile('validation', 'variables.sum == 12')
-    const sharedGroup = createGroup(policy)
+    const compiler = createCompiler()
+    compiler.addVariable('sum', 'object.spec.list.map(x, x * 2).sum()')
+    const usesSum = compiler.compile('validation', 'variables.sum == 12')
+    const sharedGroup = createGroup(compiler)
     const [first, second] = [sharedGroup.evaluate(usesSum), sharedGroup.evaluate(usesSum)]
     if (first.kind !== 'value' || second.kind !== 'value') return expect.unreachable()
     expect([first.value, second.value]).toEqual([true, true])
@@ -119,16 +121,16 @@ describe('variables', () => {
   })
 
   it('fail only the expressions that depend on them', () => {
-    const policy = createCompiler()
-    policy.addVariable('bad', '1 / 0')
-    const outcome = createGroup(policy).evaluate(policy.compile('validation', 'variables.bad == 1'))
+    const compiler = createCompiler()
+    compiler.addVariable('bad', '1 / 0')
+    const outcome = createGroup(compiler).evaluate(compiler.compile('validation', 'variables.bad == 1'))
     expect(outcome).toMatchObject({
       kind: 'error',
       message:
         'expression \'variables.bad == 1\' resulted in error: composited variable "bad" fails to evaluate: division by zero',
     })
     expect(
-      createGroup(policy).evaluate(policy.compile('validation', 'variables.bad == 1 || true')),
+      createGroup(compiler).evaluate(compiler.compile('validation', 'variables.bad == 1 || true')),
     ).toMatchObject({
       kind: 'value',
       value: true,
@@ -136,30 +138,30 @@ describe('variables', () => {
   })
 
   it('cannot be used before they are declared', () => {
-    const policy = createCompiler()
-    expect(policy.addVariable('early', 'variables.late').message).toContain("undefined field 'late'")
+    const compiler = createCompiler()
+    expect(compiler.addVariable('early', 'variables.late').message).toContain("undefined field 'late'")
   })
 })
 
 describe('EvaluationGroup', () => {
   it('stops when the cost budget is exhausted', () => {
-    const policy = createCompiler()
-    const expensive = policy.compile('validation', 'lists.range(1000).size() == 1000')
-    const limitedGroup = createGroup(policy, {}, 1500)
+    const compiler = createCompiler()
+    const expensive = compiler.compile('validation', 'lists.range(1000).size() == 1000')
+    const limitedGroup = createGroup(compiler, {}, 1500)
     expect(limitedGroup.evaluate(expensive).kind).toBe('value')
     expect(limitedGroup.evaluate(expensive)).toEqual({
       kind: 'outOfBudget',
       message: 'validation failed due to running out of cost budget, no further validation rules will be run',
     })
-    expect(limitedGroup.evaluate(policy.compile('validation', 'true')).kind).toBe('outOfBudget')
+    expect(limitedGroup.evaluate(compiler.compile('validation', 'true')).kind).toBe('outOfBudget')
     expect(budgets.matchConditions).toBe(2_500_000)
   })
 
   it('reports the authorization check that it needs', () => {
-    const policy = createCompiler()
+    const compiler = createCompiler()
     const expression = "authorizer.requestResource.check('get').allowed()"
-    const compiled = policy.compile('validation', expression)
-    const outcome = createGroup(policy).evaluate(compiled)
+    const compiled = compiler.compile('validation', expression)
+    const outcome = createGroup(compiler).evaluate(compiled)
     if (outcome.kind !== 'unanswered') return expect.unreachable()
     expect(outcome.query).toMatchObject({
       kind: 'resource',
@@ -167,39 +169,42 @@ describe('EvaluationGroup', () => {
       subject: { username: 'ada' },
       resource: { group: 'apps', resource: 'deployments', namespace: 'shop', name: 'web' },
     })
-    const authorized = createGroup(policy, { authorize: () => ({ decision: 'allow', reason: '' }) })
-    expect(authorized.evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
+    const authorizedGroup = createGroup(compiler, { authorize: () => ({ decision: 'allow', reason: '' }) })
+    expect(authorizedGroup.evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
   })
 
   it('uses null for a missing namespace and omits unset request fields', () => {
-    const policy = createCompiler()
-    const compiled = policy.compile('validation', 'namespaceObject == null && !has(request.subResource)')
-    expect(createGroup(policy).evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
+    const compiler = createCompiler()
+    const compiled = compiler.compile('validation', 'namespaceObject == null && !has(request.subResource)')
+    expect(createGroup(compiler).evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
   })
 
   it('tolerates malformed objects and special keys', () => {
-    const policy = createCompiler()
+    const compiler = createCompiler()
     const object = JSON.parse('{"__proto__": {"x": 1}, "constructor": 2}')
-    const compiled = policy.compile('validation', "has(object.constructor) && object['__proto__'].x == 1")
-    expect(createGroup(policy, { object }).evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
-    const absent = policy.compile('validation', 'has(object.toString)')
-    expect(createGroup(policy, { object }).evaluate(absent)).toMatchObject({ kind: 'value', value: false })
-    expect(createGroup(policy, { object: 5, namespaceObject: 'x' }).evaluate(absent).kind).not.toBe(
+    const compiled = compiler.compile('validation', "has(object.constructor) && object['__proto__'].x == 1")
+    expect(createGroup(compiler, { object }).evaluate(compiled)).toMatchObject({ kind: 'value', value: true })
+    const hasToString = compiler.compile('validation', 'has(object.toString)')
+    expect(createGroup(compiler, { object }).evaluate(hasToString)).toMatchObject({
+      kind: 'value',
+      value: false,
+    })
+    expect(createGroup(compiler, { object: 5, namespaceObject: 'x' }).evaluate(hasToString).kind).not.toBe(
       'outOfBudget',
     )
   })
 })
 
 describe('patches', () => {
-  function patch(role: 'applyConfiguration' | 'jsonPatch', expression: string) {
-    const policy = createCompiler()
-    const outcome = createGroup(policy).evaluate(policy.compile(role, expression))
+  function evaluatePatch(role: 'applyConfiguration' | 'jsonPatch', expression: string) {
+    const compiler = createCompiler()
+    const outcome = createGroup(compiler).evaluate(compiler.compile(role, expression))
     if (outcome.kind !== 'value') throw new Error(JSON.stringify(outcome))
     return outcome.value
   }
 
   it('convert to JSON', () => {
-    const value = patch(
+    const value = evaluatePatch(
       'applyConfiguration',
       "Object{spec: Object.spec{replicas: object.spec.replicas + 1, names: ['a'], big: 9007199254740993, ?omitted: optional.none()}}",
     )
@@ -211,7 +216,7 @@ describe('patches', () => {
   })
 
   it('report type names that do not match their fields', () => {
-    const value = patch('applyConfiguration', 'Object{spec: Object.spec{a: [Object.spec.b{}]}}')
+    const value = evaluatePatch('applyConfiguration', 'Object{spec: Object.spec{a: [Object.spec.b{}]}}')
     if (!(value instanceof ObjectValue)) return expect.unreachable()
     expect(findTypeNameErrors(value)).toEqual([
       'unexpected type name "Object.spec.b", expected "Object.spec.a", which matches field name path from root Object type',
@@ -219,7 +224,7 @@ describe('patches', () => {
   })
 
   it('expose JSONPatch operations and their values', () => {
-    const value = patch(
+    const value = evaluatePatch(
       'jsonPatch',
       "[JSONPatch{op: 'add', path: '/spec/' + jsonpatch.escapeKey('a/b'), value: 1}]",
     )

@@ -59,7 +59,7 @@ export interface PolicyOptions {
   /** False when validating a new policy without variables, where `variables` is undeclared. */
   readonly hasVariables?: boolean
   /** Schema types for type-checking `object`, `oldObject` and `params`. */
-  readonly typed?: TypedVariables
+  readonly schemaTypes?: SchemaTypes
   /** Another engine's variant of the language. */
   readonly dialect?: Dialect
 }
@@ -71,7 +71,7 @@ export interface Dialect {
   readonly variables: ReadonlyMap<string, Type>
 }
 
-export interface TypedVariables {
+export interface SchemaTypes {
   /** Resolves the struct types that `object` and `params` refer to. */
   readonly provider: TypeProvider
   /** The type of `object` and `oldObject`. Defaults to `dyn`. */
@@ -117,8 +117,8 @@ export class PolicyCompiler {
     const key = JSON.stringify(rules)
     const cached = this.#environments.get(key)
     if (cached !== undefined) return cached
-    const { minor, hasParams, hasVariables = true, typed, dialect } = this.#options
-    const object = typed?.object ?? types.dyn
+    const { minor, hasParams, hasVariables = true, schemaTypes, dialect } = this.#options
+    const object = schemaTypes?.object ?? types.dyn
     const variables = new Map<string, Type>([
       ['object', object],
       ['oldObject', object],
@@ -126,12 +126,12 @@ export class PolicyCompiler {
       ['namespaceObject', namespaceType],
       ...(dialect?.variables ?? []),
     ])
-    if (hasParams && rules.hasParams) variables.set('params', typed?.params ?? types.dyn)
+    if (hasParams && rules.hasParams) variables.set('params', schemaTypes?.params ?? types.dyn)
     if (rules.hasVariables && hasVariables) variables.set('variables', variablesType)
     if (rules.hasAuthorizer && dialect === undefined) {
       variables.set('authorizer', authorizerType)
       // The API server's type checker does not declare `authorizer.requestResource`.
-      if (typed === undefined) variables.set('authorizer.requestResource', resourceCheckType)
+      if (schemaTypes === undefined) variables.set('authorizer.requestResource', resourceCheckType)
     }
     const environment = new Environment({
       minor,
@@ -141,7 +141,7 @@ export class PolicyCompiler {
         ...(rules.hasPatchTypes ? [patchTypes] : []),
         this.#variables,
         admissionTypes,
-        ...(typed === undefined ? [] : [typed.provider]),
+        ...(schemaTypes === undefined ? [] : [schemaTypes.provider]),
       ),
       construct: (type, fields) =>
         rules.hasPatchTypes

@@ -28,45 +28,45 @@ function createCompiler(schema: unknown, hasOptionalOldSelf = false): RuleCompil
   return new RuleCompiler({ minor: 36, schema, isRoot: false, hasOptionalOldSelf })
 }
 
-function evaluate(rules: RuleCompiler, expression: string, input: { self: unknown; oldSelf?: unknown }) {
-  const rule = rules.rule(expression)
+function evaluate(compiler: RuleCompiler, expression: string, input: { self: unknown; oldSelf?: unknown }) {
+  const rule = compiler.compileRule(expression)
   expect(rule?.error).toBeNull()
-  return rule === null ? null : rules.evaluate(rule, input).result
+  return rule === null ? null : compiler.evaluate(rule, input).result
 }
 
 const integerObjectSchema = { type: 'object', properties: { i: { type: 'integer' } } }
 
 describe('rules', () => {
   it('require a bool result and a string message', () => {
-    const rules = createCompiler(integerObjectSchema)
-    expect(rules.rule('self.i')?.error).toBe('cel expression must evaluate to a bool')
-    expect(rules.message('self.i')?.error).toBe('messageExpression must evaluate to a string')
-    expect(rules.message('self.unknown')?.error).toMatch(/^messageExpression compilation failed: /)
+    const compiler = createCompiler(integerObjectSchema)
+    expect(compiler.compileRule('self.i')?.error).toBe('cel expression must evaluate to a bool')
+    expect(compiler.compileMessage('self.i')?.error).toBe('messageExpression must evaluate to a string')
+    expect(compiler.compileMessage('self.unknown')?.error).toMatch(/^messageExpression compilation failed: /)
   })
 
   it('report whether they use oldSelf', () => {
-    const rules = createCompiler(integerObjectSchema)
-    expect(rules.rule('self.i > 1')?.usesOldSelf).toBe(false)
-    expect(rules.rule('[1].all(x, self.i > oldSelf.i)')?.usesOldSelf).toBe(true)
+    const compiler = createCompiler(integerObjectSchema)
+    expect(compiler.compileRule('self.i > 1')?.usesOldSelf).toBe(false)
+    expect(compiler.compileRule('[1].all(x, self.i > oldSelf.i)')?.usesOldSelf).toBe(true)
   })
 
   it('support optionalOldSelf', () => {
-    const rules = createCompiler(integerObjectSchema, true)
+    const compiler = createCompiler(integerObjectSchema, true)
     const mustIncrease = 'oldSelf.i.optMap(old, self.i > old).orValue(true)'
-    expect(evaluate(rules, mustIncrease, { self: { i: 1 } })).toBe(true)
-    expect(evaluate(rules, mustIncrease, { self: { i: 1 }, oldSelf: { i: 2 } })).toBe(false)
+    expect(evaluate(compiler, mustIncrease, { self: { i: 1 } })).toBe(true)
+    expect(evaluate(compiler, mustIncrease, { self: { i: 1 }, oldSelf: { i: 2 } })).toBe(false)
   })
 
   it('are unavailable for untyped schemas', () => {
-    expect(createCompiler({ 'x-kubernetes-preserve-unknown-fields': true }).rule('true')).toBeNull()
-    expect(createCompiler({ type: 'array', items: {} }).rule('true')).toBeNull()
+    expect(createCompiler({ 'x-kubernetes-preserve-unknown-fields': true }).compileRule('true')).toBeNull()
+    expect(createCompiler({ type: 'array', items: {} }).compileRule('true')).toBeNull()
   })
 
   it('return an error for data that does not match the schema', () => {
-    const rules = createCompiler({ type: 'array', items: { type: 'string' } })
-    const result = evaluate(rules, "self == ['a']", { self: [null] })
+    const compiler = createCompiler({ type: 'array', items: { type: 'string' } })
+    const result = evaluate(compiler, "self == ['a']", { self: [null] })
     expect((result as CelError).message).toBe('invalid data, got null for schema with nullable=false')
-    expect(evaluate(rules, "self.exists(x, x == 'b')", { self: [null, 'b'] })).toBe(true)
+    expect(evaluate(compiler, "self.exists(x, x == 'b')", { self: [null, 'b'] })).toBe(true)
   })
 })
 
@@ -87,9 +87,9 @@ describe('schemas', () => {
   )
 
   it('have a depth limit', () => {
-    let deep: unknown = { type: 'string' }
-    for (let level = 0; level < 5000; level++) deep = { type: 'array', items: deep }
-    expect(() => readSchema(deep)).not.toThrow()
+    let deepSchema: unknown = { type: 'string' }
+    for (let level = 0; level < 5000; level++) deepSchema = { type: 'array', items: deepSchema }
+    expect(() => readSchema(deepSchema)).not.toThrow()
   })
 
   it('support properties named __proto__ and constructor', () => {

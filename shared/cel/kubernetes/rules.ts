@@ -57,11 +57,11 @@ export class RuleCompiler {
   }
 
   /** Returns null if the schema has no CEL type. */
-  rule(expression: string): Rule | null {
+  compileRule(expression: string): Rule | null {
     return this.#compile(expression, types.bool, 'cel expression must evaluate to a bool', '')
   }
 
-  message(expression: string): Rule | null {
+  compileMessage(expression: string): Rule | null {
     const typeError = 'messageExpression must evaluate to a string'
     return this.#compile(expression, types.string, typeError, 'messageExpression ')
   }

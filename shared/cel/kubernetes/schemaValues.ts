@@ -5,7 +5,7 @@ import { parseDuration, parseTimestamp } from '../values/time.ts'
 import {
   CelError,
   DurationValue,
-  InvalidElement,
+  InvalidElementError,
   ListValue,
   MapValue,
   type Result,
@@ -105,8 +105,8 @@ const durationUnits: readonly (readonly [nanoseconds: bigint, names: readonly st
 
 /** Parses a Go duration or text such as `2 days`. */
 function toDuration(text: string): Result {
-  const exact = parseDuration(text)
-  if (exact !== null) return exact
+  const goDuration = parseDuration(text)
+  if (goDuration !== null) return goDuration
   let total: bigint | null = null
   for (const [, number = '', word = ''] of text.matchAll(/(\d+)\s*([A-Za-zµ]+)/g)) {
     const unit = word.toLowerCase()
@@ -129,8 +129,8 @@ function decodeBytes(text: string): Result {
       `Invalid byte formatted string ${text}: illegal base64 data at input byte ${position}`,
     )
   }
-  const standard = stripped.replaceAll('-', '+').replaceAll('_', '/')
-  return Uint8Array.from(atob(standard), character => character.charCodeAt(0))
+  const base64 = stripped.replaceAll('-', '+').replaceAll('_', '/')
+  return Uint8Array.from(atob(base64), character => character.charCodeAt(0))
 }
 
 /** An object or a map. Object fields use escaped names, while map keys are not escaped. */
@@ -173,7 +173,7 @@ export class SchemaMap extends MapValue {
 
   get(key: Value): Value | undefined {
     const found = this.find(key)
-    if (found instanceof CelError) throw new InvalidElement(found)
+    if (found instanceof CelError) throw new InvalidElementError(found)
     return found
   }
 
@@ -205,7 +205,7 @@ function toTypedList(json: unknown, { items, listType, listKeys }: Schema): Resu
   }
 }
 
-type Element = () => Result
+type LazyElement = () => Result
 
 /** Computes an element's key. Null for atomic lists, which compare by position. */
 type KeyFunction = ((value: Value) => string) | null
@@ -221,10 +221,10 @@ const byKeys =
 
 /** A list whose equality and `+` depend on `x-kubernetes-list-type`. */
 class SchemaList extends ListValue {
-  readonly #elements: readonly Element[]
+  readonly #elements: readonly LazyElement[]
   readonly #getKey: KeyFunction
 
-  constructor(elements: readonly Element[], getKey: KeyFunction) {
+  constructor(elements: readonly LazyElement[], getKey: KeyFunction) {
     super()
     this.#elements = elements
     this.#getKey = getKey
@@ -240,7 +240,7 @@ class SchemaList extends ListValue {
 
   at(index: number): Value {
     const value = this.find(index)
-    if (value instanceof CelError) throw new InvalidElement(value)
+    if (value instanceof CelError) throw new InvalidElementError(value)
     return value
   }
 

@@ -15,20 +15,32 @@ import {
 const kind = { group: 'apps', version: 'v1', kind: 'Deployment' }
 const resource = { group: 'apps', version: 'v1', resource: 'deployments' }
 const request = {
-  kind, resource, requestKind: kind, requestResource: resource, subResource: '', name: 'web',
-  namespace: 'shop', operation: 'CREATE', user: { username: 'ada', groups: [] }, dryRun: false,
+  kind,
+  resource,
+  requestKind: kind,
+  requestResource: resource,
+  subResource: '',
+  name: 'web',
+  namespace: 'shop',
+  operation: 'CREATE',
+  user: { username: 'ada', groups: [] },
+  dryRun: false,
   options: null,
 } as const
 const object = { list: [1, 2], nested: [[1], { a: [null] }], map: { a: { b: null } }, nil: null }
 
 function evaluate(expression: string, inputObject: unknown = object): Value {
-  const policy = new PolicyCompiler({ minor: 36, hasParams: false })
-  const compiled = policy.compile('jsonPatch', `[JSONPatch{op: 'add', path: '/x', value: ${expression}}]`)
+  const compiler = new PolicyCompiler({ minor: 36, hasParams: false })
+  const compiled = compiler.compile('jsonPatch', `[JSONPatch{op: 'add', path: '/x', value: ${expression}}]`)
   const input = {
-    object: inputObject, oldObject: null, params: null, request, namespaceObject: null,
+    object: inputObject,
+    oldObject: null,
+    params: null,
+    request,
+    namespaceObject: null,
     authorize: () => undefined,
   }
-  const group = new EvaluationGroup({ input, variables: policy.variables, budget: 10_000_000 })
+  const group = new EvaluationGroup({ input, variables: compiler.variables, budget: 10_000_000 })
   const outcome = group.evaluate(compiled)
   if (outcome.kind !== 'value' || !(outcome.value instanceof ListValue)) throw new Error(compiled.message)
   const [operation] = [...outcome.value]
@@ -43,9 +55,9 @@ function toPatchText(expression: string): string {
   return json instanceof CelError ? `!${json.message}` : JSON.stringify(json)
 }
 
-const invalid = (type: string): string => `!proto: invalid type: ${type}`
-const listLiteralError = invalid('[]ref.Val')
-const mapLiteralError = invalid('map[ref.Val]ref.Val')
+const invalidTypeError = (type: string): string => `!proto: invalid type: ${type}`
+const listLiteralError = invalidTypeError('[]ref.Val')
+const mapLiteralError = invalidTypeError('map[ref.Val]ref.Val')
 
 describe('a patch value at the top level, in an object field and in a nested list', () => {
   it.each([
@@ -53,24 +65,29 @@ describe('a patch value at the top level, in an object field and in a nested lis
     ['9007199254740993', '"9007199254740993"', '{"a":9007199254740992}', '{"a":[9007199254740992]}'],
     ['7u', '7', '{"a":7}', '{"a":[7]}'],
     ["b'ab'", '"YWI="', '{"a":"YWI="}', '{"a":["YWI="]}'],
-    ['null', 'null', invalid('structpb.NullValue'), invalid('structpb.NullValue')],
-    ['object.nil', 'null', invalid('structpb.NullValue'), invalid('structpb.NullValue')],
-    ["duration('1h30m')", '"5400s"', invalid('time.Duration'), invalid('time.Duration')],
+    ['null', 'null', invalidTypeError('structpb.NullValue'), invalidTypeError('structpb.NullValue')],
+    ['object.nil', 'null', invalidTypeError('structpb.NullValue'), invalidTypeError('structpb.NullValue')],
+    ["duration('1h30m')", '"5400s"', invalidTypeError('time.Duration'), invalidTypeError('time.Duration')],
     [
       "timestamp('2024-01-01T00:00:00Z')",
       '"2024-01-01T00:00:00Z"',
-      invalid('time.Time'),
-      invalid('time.Time'),
+      invalidTypeError('time.Time'),
+      invalidTypeError('time.Time'),
     ],
     ['type(1)', "!type conversion not supported for 'type'", '{"a":"int"}', '{"a":["int"]}'],
     ['optional.none()', '!optional.none() dereference', '{"a":null}', '{"a":[null]}'],
-    ["optional.of(duration('1s'))", '"1s"', invalid('time.Duration'), invalid('time.Duration')],
+    [
+      "optional.of(duration('1s'))",
+      '"1s"',
+      invalidTypeError('time.Duration'),
+      invalidTypeError('time.Duration'),
+    ],
     ['[1]', '[1]', '{"a":[1]}', listLiteralError],
     ['[[1]]', '[[1]]', listLiteralError, listLiteralError],
     ['[1].map(x, [x])', '[[1]]', listLiteralError, listLiteralError],
     ["{'k': 1}", '{"k":1}', '{"a":{"k":1}}', mapLiteralError],
     ["{'k': {'l': 1}}", '{"k":{"l":1}}', mapLiteralError, mapLiteralError],
-    ["'a,b'.split(',')", '["a","b"]', invalid('[]string'), invalid('[]string')],
+    ["'a,b'.split(',')", '["a","b"]', invalidTypeError('[]string'), invalidTypeError('[]string')],
     ["'a,b'.split(',').map(x, x)", '["a","b"]', '{"a":["a","b"]}', listLiteralError],
     ['[1] + [2]', '[1,2]', '{"a":[1,2]}', '{"a":[[1,2]]}'],
     ['lists.range(1) + [2]', '[0,2]', '{"a":[0,2]}', '{"a":[[0,2]]}'],
@@ -100,20 +117,20 @@ describe('a patch value at the top level, in an object field and in a nested lis
     [
       "quantity('1Gi')",
       "!type conversion error from 'Quantity' to '*structpb.Value'",
-      invalid('*resource.Quantity'),
-      invalid('*resource.Quantity'),
+      invalidTypeError('*resource.Quantity'),
+      invalidTypeError('*resource.Quantity'),
     ],
     [
       'authorizer',
       "!type conversion error from 'kubernetes.authorization.Authorizer' to '*structpb.Value'",
-      invalid('*types.Err'),
-      invalid('*types.Err'),
+      invalidTypeError('*types.Err'),
+      invalidTypeError('*types.Err'),
     ],
     [
       "JSONPatch{op: 'add', path: '/a'}",
       '!cannot convert to native type: *structpb.Value',
-      invalid('*mutation.JSONPatchVal'),
-      invalid('*mutation.JSONPatchVal'),
+      invalidTypeError('*mutation.JSONPatchVal'),
+      invalidTypeError('*mutation.JSONPatchVal'),
     ],
     [
       "double('-Infinity')",
@@ -121,8 +138,8 @@ describe('a patch value at the top level, in an object field and in a nested lis
       '!json: error calling MarshalJSON for type *structpb.Struct: proto: google.protobuf.Value.number_value: invalid -Inf value',
       '!json: error calling MarshalJSON for type *structpb.Struct: proto: google.protobuf.Value.number_value: invalid -Inf value',
     ],
-  ])('converts %s like the API server', (expression, alone, inField, inList) => {
-    expect(toPatchText(expression)).toBe(alone)
+  ])('converts %s like the API server', (expression, atTopLevel, inField, inList) => {
+    expect(toPatchText(expression)).toBe(atTopLevel)
     expect(toPatchText(`Object{a: ${expression}}`)).toBe(inField)
     expect(toPatchText(`Object{a: [dyn(${expression})]}`)).toBe(inList)
   })
@@ -150,7 +167,7 @@ describe('API server panics', () => {
     ["{'k': [optional.of(Object{})]}", 'panic'],
     ["[dyn(duration('1s')), dyn(Object{})]", 'panic'],
     ['[dyn(type(1)), dyn(Object{})]', "!type conversion not supported for 'type'"],
-    ['Object{a: [Object.a{b: {1: 2}}]}', invalid('*types.Err')],
+    ['Object{a: [Object.a{b: {1: 2}}]}', invalidTypeError('*types.Err')],
     [
       "Object{a: duration('1s'), b: {1: 2}}",
       '!fail to convert field "b": map key \'\\x01\' is of type types.Int, not string',
@@ -196,8 +213,8 @@ describe('a field of an apply configuration', () => {
 })
 
 it('handles very deeply nested objects', () => {
-  let deep: unknown = 1
-  for (let level = 0; level < 20_000; level += 1) deep = { a: [deep] }
+  let deepObject: unknown = 1
+  for (let level = 0; level < 20_000; level += 1) deepObject = { a: [deepObject] }
   for (const expression of ['object', 'Object{a: object}', '[object] + [object]'])
-    expect(toPatchJson(evaluate(expression, deep))).not.toBeInstanceOf(CelError)
+    expect(toPatchJson(evaluate(expression, deepObject))).not.toBeInstanceOf(CelError)
 })

@@ -61,11 +61,11 @@ describe('the authorizer', () => {
   })
 
   it('treats noOpinion as not allowed and exposes the error', () => {
-    const failing = "authorizer.path('/x').check('get')"
+    const check = "authorizer.path('/x').check('get')"
     const response: AuthorizationResult = { decision: 'noOpinion', reason: '', error: 'webhook timed out' }
-    expect(evaluate(`${failing}.allowed()`, () => response).result).toBe(false)
-    expect(evaluate(`${failing}.errored()`, () => response).result).toBe(true)
-    expect(evaluate(`${failing}.error()`, () => response).result).toBe('webhook timed out')
+    expect(evaluate(`${check}.allowed()`, () => response).result).toBe(false)
+    expect(evaluate(`${check}.errored()`, () => response).result).toBe(true)
+    expect(evaluate(`${check}.error()`, () => response).result).toBe('webhook timed out')
   })
 
   it('throws for a missing decision, even inside a logical operator', () => {
@@ -87,8 +87,8 @@ describe('the authorizer', () => {
     const check = "authorizer.path('/x').check('get').allowed()"
     const allow = (): AuthorizationResult => ({ decision: 'allow', reason: '' })
     expect(evaluate(`${check} && ${check}`, allow).result).toBe(true)
-    const third = evaluate(`${check} && ${check} && ${check}`, allow).result
-    expect(third).toBeInstanceOf(CelError)
-    expect((third as CelError).message).toBe('operation cancelled: actual cost limit exceeded')
+    const overLimitResult = evaluate(`${check} && ${check} && ${check}`, allow).result
+    expect(overLimitResult).toBeInstanceOf(CelError)
+    expect((overLimitResult as CelError).message).toBe('operation cancelled: actual cost limit exceeded')
   })
 })

@@ -125,7 +125,7 @@ function runCheck({ lookUp }: AuthorizerValue, query: AuthorizationQuery): Resul
   return new Decision(authorization)
 }
 
-function serviceAccount({ lookUp }: AuthorizerValue, namespace: string, name: string): Result {
+function asServiceAccount({ lookUp }: AuthorizerValue, namespace: string, name: string): Result {
   if (dnsSubdomainErrors(name).length > 0) return new CelError('Invalid service account name')
   if (dnsLabelErrors(namespace).length > 0) return new CelError('Invalid service account namespace')
   const user = { username: serviceAccountUsername(namespace, name), groups: serviceAccountGroups(namespace) }
@@ -134,8 +134,8 @@ function serviceAccount({ lookUp }: AuthorizerValue, namespace: string, name: st
 
 function resource({ authorizer, target: group }: GroupCheck, name: string): Result {
   if (name.trim() === '') return new CelError('resource must not be empty')
-  const rest = { subresource: '', namespace: '', name: '', fieldSelector: '', labelSelector: '' }
-  return new ResourceCheck(authorizer, { group, resource: name, ...rest })
+  const defaults = { subresource: '', namespace: '', name: '', fieldSelector: '', labelSelector: '' }
+  return new ResourceCheck(authorizer, { group, resource: name, ...defaults })
 }
 
 /** Declares a builder method that sets one resource attribute. */
@@ -184,7 +184,7 @@ export const authorizerFunctions: readonly FunctionDefinition[] = [
     'authorizer_serviceaccount',
     [types.string, types.string],
     authorizerType,
-    serviceAccount,
+    asServiceAccount,
   ),
   member(
     'resource',

@@ -11,7 +11,7 @@ import { ValueSet } from './valueSet.ts'
 /** The internal function that the `sortBy` macro expands to. Expressions cannot call it directly. */
 export const sortByAssociatedKeys = '@sortByAssociatedKeys'
 
-const list = types.list(types.param('T'))
+const listType = types.list(types.param('T'))
 const anyList = types.list(types.dyn)
 
 /** A lazy range, so a huge size reaches the cost limit without allocating. */
@@ -135,15 +135,17 @@ export const celListFunctions: readonly FunctionDefinition[] = [
     (size: bigint) => new RangeList(Math.max(0, Number(size))),
     { cost: resultSizeCost },
   ),
-  member('slice', 'list_slice', [list, types.int, types.int], list, slice, { cost: resultSizeCost }),
-  member('flatten', 'list_flatten', [types.list(list)], list, flatten, flattenOptions),
+  member('slice', 'list_slice', [listType, types.int, types.int], listType, slice, { cost: resultSizeCost }),
+  member('flatten', 'list_flatten', [types.list(listType)], listType, flatten, flattenOptions),
   member('flatten', 'list_flatten_int', [anyList, types.int], anyList, flatten, flattenOptions),
-  member('distinct', 'list_distinct', [list], list, distinct, { cost: ([values]) => pairwiseCost(values) }),
+  member('distinct', 'list_distinct', [listType], listType, distinct, {
+    cost: ([values]) => pairwiseCost(values),
+  }),
   member(
     'reverse',
     'list_reverse',
-    [list],
-    list,
+    [listType],
+    listType,
     (values: ListValue) => new ArrayList([...values].reverse()),
     { cost: resultSizeCost },
   ),
@@ -154,9 +156,16 @@ export const celListFunctions: readonly FunctionDefinition[] = [
     }),
   ),
   ...comparableTypes.map(([id, type]) =>
-    member(sortByAssociatedKeys, `list_${id}_sortByAssociatedKeys`, [list, types.list(type)], list, sortBy, {
-      cost: ([, keys]) => pairwiseCost(keys),
-      singleton: sortAny(sortByAssociatedKeys),
-    }),
+    member(
+      sortByAssociatedKeys,
+      `list_${id}_sortByAssociatedKeys`,
+      [listType, types.list(type)],
+      listType,
+      sortBy,
+      {
+        cost: ([, keys]) => pairwiseCost(keys),
+        singleton: sortAny(sortByAssociatedKeys),
+      },
+    ),
   ),
 ]

@@ -57,26 +57,26 @@ function doubleToUint(value: number): Result {
 }
 
 /** Go float syntax, which allows underscores between digits and hex floats with a binary exponent. */
-const decimal = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/
-const hexadecimal = /^([+-]?)0[xX]([0-9a-fA-F]*)\.?([0-9a-fA-F]*)[pP]([+-]?\d+)$/
+const decimalPattern = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/
+const hexPattern = /^([+-]?)0[xX]([0-9a-fA-F]*)\.?([0-9a-fA-F]*)[pP]([+-]?\d+)$/
 const digitSeparator = /(?<=[0-9a-fA-FxX])_(?=[0-9a-fA-F])/g
 
 function stringToDouble(text: string): Result {
-  const special = /^([+-]?)(inf(?:inity)?|nan)$/i.exec(text)
-  if (special !== null) {
-    if (/nan/i.test(special[2] ?? ''))
-      return special[1] === '' ? Number.NaN : conversionError('string', 'double')
-    return special[1] === '-' ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY
+  const nonFinite = /^([+-]?)(inf(?:inity)?|nan)$/i.exec(text)
+  if (nonFinite !== null) {
+    if (/nan/i.test(nonFinite[2] ?? ''))
+      return nonFinite[1] === '' ? Number.NaN : conversionError('string', 'double')
+    return nonFinite[1] === '-' ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY
   }
   const normalized = text.replaceAll(digitSeparator, '')
-  const value = decimal.test(normalized) ? Number(normalized) : fromHexadecimal(normalized)
+  const value = decimalPattern.test(normalized) ? Number(normalized) : fromHexadecimal(normalized)
   return Number.isFinite(value) ? value : conversionError('string', 'double')
 }
 
 function fromHexadecimal(text: string): number {
-  const [, sign = '', whole = '', fraction = '', power = ''] = hexadecimal.exec(text) ?? []
-  if (whole + fraction === '') return Number.NaN
-  const digits = Number(BigInt(`0x${whole}${fraction}`))
+  const [, sign = '', integer = '', fraction = '', power = ''] = hexPattern.exec(text) ?? []
+  if (integer + fraction === '') return Number.NaN
+  const digits = Number(BigInt(`0x${integer}${fraction}`))
   return (sign === '-' ? -digits : digits) * 2 ** (Number(power) - 4 * fraction.length)
 }
 
@@ -174,7 +174,7 @@ function sizeOfValue(value: Value): Result {
 }
 
 function sizeOverloads(): readonly FunctionDefinition[] {
-  const extra = { singleton: ([value = null]: readonly Value[]) => sizeOfValue(value) }
+  const options = { singleton: ([value = null]: readonly Value[]) => sizeOfValue(value) }
   const kinds = [
     ['bytes', bytes],
     ['list', types.list(A)],
@@ -182,7 +182,7 @@ function sizeOverloads(): readonly FunctionDefinition[] {
     ['string', string],
   ] as const
   return kinds.flatMap(([name, type]) => [
-    global('size', `size_${name}`, [type], int, sizeOfValue, extra),
-    member('size', `${name}_size`, [type], int, sizeOfValue, extra),
+    global('size', `size_${name}`, [type], int, sizeOfValue, options),
+    member('size', `${name}_size`, [type], int, sizeOfValue, options),
   ])
 }

@@ -2,13 +2,13 @@ import {
   dns1035LabelErrors,
   dnsLabelErrors,
   dnsSubdomainErrors,
-  inCharacters,
   isBase64,
   isDate,
   isDateTime,
   labelValueErrors,
   maskTrailingDash,
   qualifiedNameErrors,
+  withCharacterUnit,
 } from '#shared/kube/index.ts'
 import { getRequestUriError } from './urls.ts'
 
@@ -41,7 +41,7 @@ const format = (name: string, patternSize: number, validate: Format['validate'])
 })
 
 const dnsName = (name: string, patternSize: number, validate: Format['validate']): Format =>
-  format(name, patternSize, text => inCharacters(validate(text)))
+  format(name, patternSize, text => withCharacterUnit(validate(text)))
 
 /** A prefix may end in a dash, because the API server appends a generated suffix. */
 const dnsPrefix: typeof dnsName = (name, patternSize, validate) =>

@@ -5,7 +5,7 @@ import { showValue } from '../values/show.ts'
 import { CelError } from '../values/value.ts'
 import { kubernetesLibraries } from './index.ts'
 
-function environment(minor: number): Environment {
+function createEnvironment(minor: number): Environment {
   return new Environment({
     minor,
     variables: new Map(),
@@ -14,10 +14,10 @@ function environment(minor: number): Environment {
   })
 }
 
-const newest = environment(36)
+const latestEnvironment = createEnvironment(36)
 
 function evaluateToString(expression: string): string {
-  const compiled = newest.compile(expression)
+  const compiled = latestEnvironment.compile(expression)
   if (compiled.issues.length > 0) return compiled.message
   const { result } = compiled.evaluate({ activation: { resolve: () => undefined } })
   return result instanceof CelError ? `error: ${result.message}` : showValue(result)
@@ -54,12 +54,12 @@ describe('Kubernetes CEL libraries', () => {
     [33, "semver('1.2.3')", 32],
     [34, '[1].sort()', 33],
   ])('1.%i is the first version to support %s', (minor, expression, previousMinor) => {
-    expect(environment(minor).compile(expression).message).toBe('')
-    expect(environment(previousMinor).compile(expression).message).toContain('undeclared reference')
+    expect(createEnvironment(minor).compile(expression).message).toBe('')
+    expect(createEnvironment(previousMinor).compile(expression).message).toContain('undeclared reference')
   })
 
   it('reaches the cost limit without allocating a huge range', () => {
-    const { result } = newest
+    const { result } = latestEnvironment
       .compile('lists.range(9223372036854775807)')
       .evaluate({ activation: { resolve: () => undefined } })
     expect((result as CelError).message).toBe('operation cancelled: actual cost limit exceeded')
@@ -67,23 +67,23 @@ describe('Kubernetes CEL libraries', () => {
 
   it('limits the number of comparisons', () => {
     const largeList = 'lists.range(6000).map(x, [x])'
-    const started = performance.now()
+    const startTime = performance.now()
     for (const expression of [
       `dyn(${largeList}).distinct()`,
       `sets.contains(dyn(${largeList}), ${largeList})`,
     ]) {
-      const { result } = newest
+      const { result } = latestEnvironment
         .compile(expression)
         .evaluate({ activation: { resolve: () => undefined }, costLimit: Number.POSITIVE_INFINITY })
       expect((result as CelError).message).toBe('too many values to compare')
     }
-    reportBudget('cel.many-values', performance.now() - started, 'ms', 5000)
+    reportBudget('cel.many-values', performance.now() - startTime, 'ms', 5000)
   })
 
   it('validates names of any length in linear time', () => {
-    const long = `'${'a'.repeat(50_000)}!'`
-    const started = performance.now()
-    expect(evaluateToString(`format.dns1123Subdomain().validate(${long}).hasValue()`)).toBe('true')
-    reportBudget('cel.long-name', performance.now() - started, 'ms', 1000)
+    const longName = `'${'a'.repeat(50_000)}!'`
+    const startTime = performance.now()
+    expect(evaluateToString(`format.dns1123Subdomain().validate(${longName}).hasValue()`)).toBe('true')
+    reportBudget('cel.long-name', performance.now() - startTime, 'ms', 1000)
   })
 })

@@ -1,7 +1,7 @@
 import { type Type, types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { equal } from '../values/equality.ts'
-import { checkDuration } from '../values/time.ts'
+import { createDuration } from '../values/time.ts'
 import {
   CelError,
   DurationValue,
@@ -14,7 +14,7 @@ import { deepTraversal } from './costs.ts'
 import { A, member } from './define.ts'
 import { comparableTypes, compareValues, isComparable } from './order.ts'
 
-const summable: readonly (readonly [name: string, type: Type, zero: Value])[] = [
+const summableTypes: readonly (readonly [name: string, type: Type, zero: Value])[] = [
   ['int', types.int, 0n],
   ['uint', types.uint, new UintValue(0n)],
   ['double', types.double, 0],
@@ -56,7 +56,7 @@ function add(a: Value, b: Value): Result {
     return BigInt.asUintN(64, sum) === sum ? new UintValue(sum) : new CelError('unsigned integer overflow')
   }
   if (a instanceof DurationValue && b instanceof DurationValue)
-    return checkDuration(a.nanoseconds + b.nanoseconds)
+    return createDuration(a.nanoseconds + b.nanoseconds)
   return noOverload()
 }
 
@@ -92,7 +92,7 @@ export const listFunctions: readonly FunctionDefinition[] = [
   ...comparableTypes.map(([id, type]) =>
     member('isSorted', `list_${id}_is_sorted_bool`, [types.list(type)], types.bool, isSorted, deepTraversal),
   ),
-  ...summable.map(([typeName, type, zero]) =>
+  ...summableTypes.map(([typeName, type, zero]) =>
     member('sum', `list_${typeName}_sum_${typeName}`, [types.list(type)], type, sum(zero), deepTraversal),
   ),
   ...extremumOverloads('max', -1),

@@ -5,10 +5,10 @@ const maxDigits = 1000
 
 /** Formats with thousands separators, such as `1,234.500000`. */
 export function formatGroupedFixed(value: number, digits: number): string {
-  const special = formatNonFinite(value)
-  if (special !== null) return special
-  const [whole = '', fraction] = formatFixed(Math.abs(value), digits).split('.')
-  const grouped = whole.replace(/\B(?=(?:\d{3})+$)/g, ',')
+  const nonFinite = formatNonFinite(value)
+  if (nonFinite !== null) return nonFinite
+  const [integerPart = '', fraction] = formatFixed(Math.abs(value), digits).split('.')
+  const grouped = integerPart.replace(/\B(?=(?:\d{3})+$)/g, ',')
   return (value < 0 ? '-' : '') + (fraction === undefined ? grouped : `${grouped}.${fraction}`)
 }
 
@@ -31,14 +31,14 @@ const superscripts = '⁰¹²³⁴⁵⁶⁷⁸⁹'
  * @param width The requested precision, which the API server treats as a minimum width.
  */
 export function formatScientific(value: number, width: number): string {
-  return (formatNonFinite(value) ?? finiteScientific(value)).padStart(Math.min(width, maxDigits))
+  return (formatNonFinite(value) ?? toScientific(value)).padStart(Math.min(width, maxDigits))
 }
 
-function finiteScientific(value: number): string {
+function toScientific(value: number): string {
   const magnitude = Math.abs(value)
-  const estimated = magnitude === 0 ? 0 : Number(magnitude.toExponential(20).split('e')[1])
-  const digits = scaleAndRound(magnitude, scientificPrecision - estimated).toString()
-  const exponent = digits.length > scientificPrecision + 1 ? estimated + 1 : estimated
+  const rawExponent = magnitude === 0 ? 0 : Number(magnitude.toExponential(20).split('e')[1])
+  const digits = scaleAndRound(magnitude, scientificPrecision - rawExponent).toString()
+  const exponent = digits.length > scientificPrecision + 1 ? rawExponent + 1 : rawExponent
   const padded = digits.padEnd(scientificPrecision + 1, '0')
   const superscript = [...String(Math.abs(exponent)).padStart(2, '0')]
     .map(digit => superscripts.charAt(Number(digit)))
@@ -60,10 +60,10 @@ function scaleAndRound(value: number, digits: number): bigint {
   const [up, down] = [power > 0 ? 2n ** BigInt(power) : 1n, power < 0 ? 2n ** BigInt(-power) : 1n]
   const numerator = mantissa * up * (digits > 0 ? shift : 1n)
   const divisor = down * (digits < 0 ? shift : 1n)
-  const whole = numerator / divisor
+  const quotient = numerator / divisor
   const doubledRemainder = (numerator % divisor) * 2n
-  const shouldRoundUp = doubledRemainder > divisor || (doubledRemainder === divisor && whole % 2n === 1n)
-  return shouldRoundUp ? whole + 1n : whole
+  const shouldRoundUp = doubledRemainder > divisor || (doubledRemainder === divisor && quotient % 2n === 1n)
+  return shouldRoundUp ? quotient + 1n : quotient
 }
 
 /** Splits a finite, non-negative double into `mantissa` × 2^`power`. */

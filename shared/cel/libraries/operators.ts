@@ -4,7 +4,7 @@ import type { Cost, FunctionDefinition } from '../run/functions.ts'
 import { minimumCost, sizeOf, traversalFactor } from '../run/sizes.ts'
 import { operators } from '../syntax/ast.ts'
 import { compareBytes, compareNumbers, compareStrings, equal, numberOf } from '../values/equality.ts'
-import { addTime, checkDuration, subtractTimes } from '../values/time.ts'
+import { addTime, createDuration, subtractTimes } from '../values/time.ts'
 import {
   CelError,
   DurationValue,
@@ -49,7 +49,7 @@ const operator = (
     }),
   )
 
-const add = operator(operators.add, plus, [
+const addOverloads = operator(operators.add, plus, [
   ['add_bytes', bytes, bytes, bytes, joinCost],
   ['add_double', double, double, double],
   ['add_duration_duration', duration, duration, duration],
@@ -79,7 +79,7 @@ function plus(lhs: Value, rhs: Value): Result {
   if (lhs instanceof TimestampValue)
     return rhs instanceof DurationValue ? addTime(lhs, rhs.nanoseconds) : noSuchOverload()
   if (!(lhs instanceof DurationValue)) return missingTraitError(operators.add, lhs)
-  if (rhs instanceof DurationValue) return checkDuration(lhs.nanoseconds + rhs.nanoseconds)
+  if (rhs instanceof DurationValue) return createDuration(lhs.nanoseconds + rhs.nanoseconds)
   return rhs instanceof TimestampValue ? addTime(rhs, lhs.nanoseconds) : noSuchOverload()
 }
 
@@ -90,7 +90,7 @@ function joinBytes(lhs: Uint8Array, rhs: Uint8Array): Uint8Array {
   return joined
 }
 
-const subtract = operator(operators.subtract, minus, [
+const subtractOverloads = operator(operators.subtract, minus, [
   ['subtract_double', double, double, double],
   ['subtract_duration_duration', duration, duration, duration],
   ['subtract_int64', int, int, int],
@@ -105,12 +105,12 @@ function minus(lhs: Value, rhs: Value): Result {
   if (lhs instanceof UintValue)
     return rhs instanceof UintValue ? checkedUint(lhs.value - rhs.value) : noSuchOverload()
   if (lhs instanceof DurationValue)
-    return rhs instanceof DurationValue ? checkDuration(lhs.nanoseconds - rhs.nanoseconds) : noSuchOverload()
+    return rhs instanceof DurationValue ? createDuration(lhs.nanoseconds - rhs.nanoseconds) : noSuchOverload()
   if (!(lhs instanceof TimestampValue)) return missingTraitError(operators.subtract, lhs)
   if (rhs instanceof TimestampValue) return subtractTimes(lhs, rhs)
   if (!(rhs instanceof DurationValue)) return noSuchOverload()
   // Negating the minimum duration overflows.
-  const negated = checkDuration(-rhs.nanoseconds)
+  const negated = createDuration(-rhs.nanoseconds)
   return negated instanceof CelError ? negated : addTime(lhs, negated.nanoseconds)
 }
 
@@ -157,7 +157,7 @@ const modulo = arithmetic(operators.modulo, {
   double: null,
 })
 
-const multiplicative: readonly FunctionDefinition[] = [
+const multiplicativeOverloads: readonly FunctionDefinition[] = [
   ...operator(operators.multiply, multiply, [
     ['multiply_double', double, double, double],
     ['multiply_int64', int, int, int],
@@ -177,7 +177,7 @@ const multiplicative: readonly FunctionDefinition[] = [
 function negate(value: Value): Result {
   if (typeof value === 'bigint') return checkedInt(-value)
   if (typeof value === 'number') return -value
-  if (value instanceof DurationValue) return checkDuration(-value.nanoseconds)
+  if (value instanceof DurationValue) return createDuration(-value.nanoseconds)
   return typeof value === 'boolean' ? noSuchOverload() : missingTraitError(operators.negate, value)
 }
 
@@ -230,24 +230,26 @@ export const crossTypeOverloads: ReadonlySet<string> = new Set(
   ),
 )
 
-const compare: readonly FunctionDefinition[] = comparisons.flatMap(([name, prefix, predicate]) => {
-  const apply: BinaryOperation = (lhs, rhs) => {
-    const order = compareOperands(name, lhs, rhs)
-    return typeof order === 'number' ? predicate(order) : order
-  }
-  return operator(
-    name,
-    apply,
-    comparablePairs.map(([suffix, left, right]): OperatorSignature => {
-      const isVariableLength = left.kind === 'string' || left.kind === 'bytes'
-      return [`${prefix}_${suffix}`, left, right, bool, isVariableLength ? minimumCost : undefined]
-    }),
-  )
-})
+const comparisonOverloads: readonly FunctionDefinition[] = comparisons.flatMap(
+  ([name, prefix, predicate]) => {
+    const apply: BinaryOperation = (lhs, rhs) => {
+      const order = compareOperands(name, lhs, rhs)
+      return typeof order === 'number' ? predicate(order) : order
+    }
+    return operator(
+      name,
+      apply,
+      comparablePairs.map(([suffix, left, right]): OperatorSignature => {
+        const isVariableLength = left.kind === 'string' || left.kind === 'bytes'
+        return [`${prefix}_${suffix}`, left, right, bool, isVariableLength ? minimumCost : undefined]
+      }),
+    )
+  },
+)
 
 function compareOperands(name: string, lhs: Value, rhs: Value): number | CelError {
   const number = numberOf(lhs)
-  if (number !== null) return numberOrder(number, rhs)
+  if (number !== null) return compareNumeric(number, rhs)
   if (typeof lhs === 'string') return typeof rhs === 'string' ? compareStrings(lhs, rhs) : noSuchOverload()
   if (typeof lhs === 'boolean') return typeof rhs === 'boolean' ? Number(lhs) - Number(rhs) : noSuchOverload()
   if (lhs instanceof Uint8Array) return rhs instanceof Uint8Array ? compareBytes(lhs, rhs) : noSuchOverload()
@@ -257,7 +259,7 @@ function compareOperands(name: string, lhs: Value, rhs: Value): number | CelErro
   return rhs instanceof DurationValue ? compareNumbers(lhs.nanoseconds, rhs.nanoseconds) : noSuchOverload()
 }
 
-function numberOrder(number: bigint | number, rhs: Value): number | CelError {
+function compareNumeric(number: bigint | number, rhs: Value): number | CelError {
   const otherNumber = numberOf(rhs)
   if (otherNumber === null && !Number.isNaN(number)) return noSuchOverload()
   const order = otherNumber === null ? Number.NaN : compareNumbers(number, otherNumber)
@@ -267,7 +269,7 @@ function numberOrder(number: bigint | number, rhs: Value): number | CelError {
 const inSingleton: FunctionDefinition['singleton'] = ([value = null, container = null]) =>
   contains(value, container)
 
-const membership: readonly FunctionDefinition[] = [
+const inOverloads: readonly FunctionDefinition[] = [
   global(operators.in, 'in_list', [A, types.list(A)], bool, contains, {
     cost: ([, list]) => sizeOf(list),
     singleton: inSingleton,
@@ -300,9 +302,9 @@ const plannerOperators: readonly FunctionDefinition[] = [
 export const operatorLibrary: readonly FunctionDefinition[] = [
   ...plannerOperators,
   ...unaryOperators,
-  ...add,
-  ...subtract,
-  ...multiplicative,
-  ...compare,
-  ...membership,
+  ...addOverloads,
+  ...subtractOverloads,
+  ...multiplicativeOverloads,
+  ...comparisonOverloads,
+  ...inOverloads,
 ]

@@ -125,11 +125,11 @@ function formatElement(value: Value): FormatResult {
   if (value instanceof DurationValue) return `duration(${quoteGo(printDuration(value))})`
   const text = formatString(value)
   if (isError(text))
-    return hasClause(value) ? text : new CelError(`no formatting function for ${typeNameOf(value)}`)
+    return hasFormatter(value) ? text : new CelError(`no formatting function for ${typeNameOf(value)}`)
   return value instanceof Uint8Array ? `b${quoteGo(text)}` : text
 }
 
-const hasClause = (value: Value): boolean =>
+const hasFormatter = (value: Value): boolean =>
   value instanceof ListValue || value instanceof MapValue || value instanceof Uint8Array
 
 function formatList(list: ListValue): FormatResult {

@@ -61,10 +61,10 @@ function substringRange(text: string, start: bigint, end: bigint): Result {
 /** Like Go's `strings.SplitN`. An empty separator splits into characters. */
 function splitN(text: string, separator: string, limit: bigint): readonly string[] {
   if (limit === 0n) return []
-  const all = separator === '' ? [...text] : text.split(separator)
-  if (limit < 0n || BigInt(all.length) <= limit) return all
-  const head = all.slice(0, Number(limit) - 1)
-  return [...head, all.slice(Number(limit) - 1).join(separator)]
+  const parts = separator === '' ? [...text] : text.split(separator)
+  if (limit < 0n || BigInt(parts.length) <= limit) return parts
+  const head = parts.slice(0, Number(limit) - 1)
+  return [...head, parts.slice(Number(limit) - 1).join(separator)]
 }
 
 function split(text: string, separator: string, limit = -1n): Result {
@@ -82,10 +82,10 @@ function replace(text: string, old: string, replacement: string, limit = -1n): R
   if (old !== '') return splitN(text, old, limit < 0n ? -1n : limit + 1n).join(replacement)
   // An empty pattern matches between all characters and at both ends.
   const characters = [...text]
-  const times = limit < 0n ? characters.length + 1 : Math.min(Number(limit), characters.length + 1)
-  const head = characters.slice(0, Math.max(times - 1, 0))
-  const start = times === 0 ? '' : replacement + head.map(character => character + replacement).join('')
-  return start + characters.slice(head.length).join('')
+  const count = limit < 0n ? characters.length + 1 : Math.min(Number(limit), characters.length + 1)
+  const head = characters.slice(0, Math.max(count - 1, 0))
+  const prefix = count === 0 ? '' : replacement + head.map(character => character + replacement).join('')
+  return prefix + characters.slice(head.length).join('')
 }
 
 /** Go's whitespace. Unlike JavaScript's, it includes U+0085 and excludes the byte order mark. */

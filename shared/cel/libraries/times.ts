@@ -23,16 +23,16 @@ const timestampGetters: readonly (readonly [
   ['getMilliseconds', 'timestamp_to_milliseconds', time => time.milliseconds],
 ]
 
-const withZone = (id: string): string => (id === 'timestamp_to_seconds' ? `${id}_tz` : `${id}_with_tz`)
+const toZonedId = (id: string): string => (id === 'timestamp_to_seconds' ? `${id}_tz` : `${id}_with_tz`)
 
 const timestampFunctions: readonly FunctionDefinition[] = timestampGetters.flatMap(([name, id, read]) => {
   const call = (time: TimestampValue, zone: string): Result => {
-    const local = toCalendarTime(time, zone)
-    return local instanceof CelError ? local : BigInt(read(local))
+    const localTime = toCalendarTime(time, zone)
+    return localTime instanceof CelError ? localTime : BigInt(read(localTime))
   }
   return [
     member(name, id, [timestamp], int, (time: TimestampValue) => call(time, 'UTC')),
-    member(name, withZone(id), [timestamp, string], int, call),
+    member(name, toZonedId(id), [timestamp, string], int, call),
   ]
 })
 

@@ -146,7 +146,7 @@ const badPort = (port: string): UrlParseError =>
 function parseHost(scheme: string, host: string): string {
   const bracket = host.lastIndexOf('[')
   if (bracket > 0) throw new UrlParseError('invalid IP-literal')
-  if (bracket === 0) return parseLiteral(host)
+  if (bracket === 0) return parseIpv6Host(host)
   const colon = host.indexOf(':')
   if (colon >= 0) {
     // A second colon is an error only for http and https.
@@ -158,17 +158,17 @@ function parseHost(scheme: string, host: string): string {
 }
 
 /** Parses an IPv6 literal host, `[address]:port`. */
-function parseLiteral(host: string): string {
+function parseIpv6Host(host: string): string {
   const end = host.lastIndexOf(']')
   if (end < 0) throw new UrlParseError("missing ']' in host")
   const port = host.slice(end + 1)
   if (!isPort(port)) throw badPort(port)
   const raw = host.slice(1, end)
-  const zone = raw.indexOf('%25')
+  const zoneStart = raw.indexOf('%25')
   const name =
-    zone < 0
+    zoneStart < 0
       ? unescapeUrl(raw, 'host')
-      : unescapeUrl(raw.slice(0, zone), 'host') + unescapeUrl(raw.slice(zone), 'zone')
+      : unescapeUrl(raw.slice(0, zoneStart), 'host') + unescapeUrl(raw.slice(zoneStart), 'zone')
   const address = parseAddress(name)
   if (typeof address === 'string') throw new UrlParseError(`invalid host: ${address}`)
   if (address.bytes.length === 4) throw new UrlParseError('invalid IP-literal')

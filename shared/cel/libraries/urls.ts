@@ -71,8 +71,8 @@ function splitHost(host: string): { readonly name: string; readonly port: string
   const colon = host.lastIndexOf(':')
   const hasPort = colon >= 0 && /^:[0-9]*$/.test(host.slice(colon))
   const name = hasPort ? host.slice(0, colon) : host
-  const isLiteral = name.startsWith('[') && name.endsWith(']')
-  return { name: isLiteral ? name.slice(1, -1) : name, port: hasPort ? host.slice(colon + 1) : '' }
+  const isIpv6 = name.startsWith('[') && name.endsWith(']')
+  return { name: isIpv6 ? name.slice(1, -1) : name, port: hasPort ? host.slice(colon + 1) : '' }
 }
 
 /** Go's limit on query parameters. */
@@ -84,8 +84,8 @@ function getQuery({ parts: { rawQuery } }: UrlValue): Result {
   if (pairs.length <= maxParameters)
     for (const pair of pairs) {
       if (pair === '' || pair.includes(';')) continue
-      const equals = pair.indexOf('=')
-      const decoded = decodePair(equals < 0 ? [pair, ''] : [pair.slice(0, equals), pair.slice(equals + 1)])
+      const index = pair.indexOf('=')
+      const decoded = decodePair(index < 0 ? [pair, ''] : [pair.slice(0, index), pair.slice(index + 1)])
       if (decoded === null) continue
       const [key, value] = decoded
       const values = parameters.get(key)

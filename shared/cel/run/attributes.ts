@@ -14,7 +14,7 @@ import type { Attribute, Qualifier } from './attribute.ts'
 import { type Frame, observe, type Step } from './frame.ts'
 
 /** An attribute rooted at a variable or an expression's result. */
-export class Path implements Attribute {
+export class PathAttribute implements Attribute {
   readonly #root: Step
   readonly #qualifiers: Qualifier[] = []
 

@@ -31,8 +31,8 @@ export function planCall(planner: NodePlanner, expr: Expr & { kind: 'call' }): P
   const operands = isMember && expr.target !== null ? [expr.target, ...expr.args] : expr.args
   const args = operands.map(operand => planner.plan(operand))
   const steps = args.map(({ run }) => run)
-  const special = planSpecialCall(name, steps, expr.id)
-  if (special !== null) return { kind: 'step', run: special }
+  const specialStep = planSpecialCall(name, steps, expr.id)
+  if (specialStep !== null) return { kind: 'step', run: specialStep }
   const overloads = planner.context.functions.find(name) ?? []
   const matchingIds = reference?.type === 'function' ? new Set(reference.overloads) : null
   const candidates = overloads.filter(({ id }) => matchingIds?.has(id) === true)

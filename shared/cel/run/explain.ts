@@ -1,9 +1,9 @@
 import { childrenOf, type Expr, operators } from '../syntax/ast.ts'
 import { describeValue } from '../values/describe.ts'
 import { CelError, ListValue, MapValue, OptionalValue, type Result, type Value } from '../values/value.ts'
-import type { Observed, ObservedElement } from './frame.ts'
+import type { NodeObservation, ObservedElement } from './frame.ts'
 
-type Trace = ReadonlyMap<number, Observed>
+type Trace = ReadonlyMap<number, NodeObservation>
 
 /** A subexpression that determined the result. */
 export interface ExplainedPart {
@@ -146,10 +146,10 @@ class Explainer {
 
   /** Visits the short-circuiting operand, or both if there is none. */
   #visitLogical({ args }: Expr & { kind: 'call' }, shortCircuit: boolean): void {
-    const decisive = args.filter(side => this.#value(side) === shortCircuit)
-    const relevant =
-      decisive.length > 0 ? decisive.slice(0, 1) : args.filter(side => this.#trace.has(side.id))
-    for (const side of relevant) this.visit(side)
+    const decidingArgs = args.filter(arg => this.#value(arg) === shortCircuit)
+    const operands =
+      decidingArgs.length > 0 ? decidingArgs.slice(0, 1) : args.filter(arg => this.#trace.has(arg.id))
+    for (const arg of operands) this.visit(arg)
   }
 
   /** Annotates the call's result if an argument is a collection. Otherwise annotates the arguments. */

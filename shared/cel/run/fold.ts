@@ -11,9 +11,9 @@ interface Fold {
   readonly condition: Step
   readonly step: Step
   readonly result: Step
-  readonly accumulator: number
-  readonly first: number
-  readonly second: number | null
+  readonly accumulatorSlot: number
+  readonly firstSlot: number
+  readonly secondSlot: number | null
 }
 
 /** The number of iterations between cancellation checks. */
@@ -38,9 +38,9 @@ export function planComprehension(planner: NodePlanner, expr: Comprehension): Pl
       step: planner.plan(expr.step).run,
     })),
     result: planner.plan(expr.result).run,
-    accumulator: accumulatorSlot,
-    first: firstSlot,
-    second: expr.second === null ? null : secondSlot,
+    accumulatorSlot,
+    firstSlot,
+    secondSlot: expr.second === null ? null : secondSlot,
   }))
   return { kind: 'step', run: frame => runFold(frame, fold) }
 }
@@ -58,15 +58,15 @@ function planInitialValue({ run }: PlannedNode): Step {
 function runFold(frame: Frame, fold: Fold): Result {
   const range = fold.range(frame)
   if (isError(range)) return range
-  frame.locals[fold.accumulator] = undefined
+  frame.locals[fold.accumulatorSlot] = undefined
   if (range instanceof ListValue) foldList(frame, fold, range)
   else if (range instanceof MapValue) foldMap(frame, fold, range)
   else {
     const message =
-      fold.second === null
+      fold.secondSlot === null
         ? `got '${goTypeName(range)}', expected iterable type`
         : `unsupported comprehension range type: ${goTypeName(range)}`
-    return new CelError(message, fold.second === null ? null : fold.id)
+    return new CelError(message, fold.secondSlot === null ? null : fold.id)
   }
   const result = fold.result(frame)
   return result instanceof MutableList || result instanceof MutableMap ? result.build() : result
@@ -76,10 +76,10 @@ function foldList(frame: Frame, fold: Fold, list: ListValue): void {
   const { locals } = frame
   for (let index = 0; index < list.size; index++) {
     const element = list.find(index)
-    if (fold.second === null) locals[fold.first] = element
+    if (fold.secondSlot === null) locals[fold.firstSlot] = element
     else {
-      locals[fold.first] = BigInt(index)
-      locals[fold.second] = element
+      locals[fold.firstSlot] = BigInt(index)
+      locals[fold.secondSlot] = element
     }
     if (!shouldContinue(frame, fold)) return
     runIteration(frame, fold, BigInt(index), element)
@@ -89,9 +89,9 @@ function foldList(frame: Frame, fold: Fold, list: ListValue): void {
 function foldMap(frame: Frame, fold: Fold, map: MapValue): void {
   const { locals } = frame
   for (const key of map.keys()) {
-    locals[fold.first] = key
-    const value = fold.second === null && frame.trace === null ? null : (map.find(key) ?? null)
-    if (fold.second !== null) locals[fold.second] = value
+    locals[fold.firstSlot] = key
+    const value = fold.secondSlot === null && frame.trace === null ? null : (map.find(key) ?? null)
+    if (fold.secondSlot !== null) locals[fold.secondSlot] = value
     if (!shouldContinue(frame, fold)) return
     runIteration(frame, fold, key, value)
   }
@@ -100,7 +100,7 @@ function foldMap(frame: Frame, fold: Fold, map: MapValue): void {
 const shouldContinue = (frame: Frame, { condition }: Fold): boolean => condition(frame) !== false
 
 function runIteration(frame: Frame, fold: Fold, key: Value, value: Result): void {
-  frame.locals[fold.accumulator] = fold.step(frame)
+  frame.locals[fold.accumulatorSlot] = fold.step(frame)
   if (frame.trace !== null) {
     const observed = frame.trace.get(fold.id)
     frame.trace.set(fold.id, { lastValue: null, count: observed?.count ?? 0, element: { key, value } })

@@ -34,7 +34,7 @@ export class CostMeter {
 }
 
 /** A node's last value and evaluation count. A macro body is evaluated once per element. */
-export interface Observed {
+export interface NodeObservation {
   readonly lastValue: Result
   readonly count: number
   /** For a macro: the last element that it visited. */
@@ -54,7 +54,7 @@ export interface Frame {
   /** Macro variables by slot. Undefined until first use. */
   readonly locals: (Result | undefined)[]
   /** Node values by ID, or null if tracing is disabled. */
-  readonly trace: Map<number, Observed> | null
+  readonly trace: Map<number, NodeObservation> | null
   /** Polled during evaluation. Returning true aborts it. */
   readonly isCancelled: () => boolean
   /** The total number of iterations across all macros. */
@@ -65,7 +65,7 @@ export interface Frame {
 export type Step = (frame: Frame) => Result
 
 /** Records a node's value in the trace. */
-export function observe(trace: Map<number, Observed>, id: number, lastValue: Result): void {
+export function observe(trace: Map<number, NodeObservation>, id: number, lastValue: Result): void {
   const previous = trace.get(id)
   trace.set(id, { ...previous, lastValue, count: (previous?.count ?? 0) + 1 })
 }

@@ -86,7 +86,7 @@ export function planMap(planner: NodePlanner, { entries, id }: Expr & { kind: 'm
       const value = step.value.run(frame)
       if (isError(value)) return value
       const unwrapped = step.optional
-        ? unwrapOptional(value, () => notOptional(showValue(key), value, id))
+        ? unwrapOptional(value, () => notOptionalError(showValue(key), value, id))
         : value
       if (unwrapped === absent) builder.remove(key)
       else if (isError(unwrapped)) return unwrapped
@@ -109,7 +109,9 @@ export function planStruct(planner: NodePlanner, expr: Expr & { kind: 'struct' }
     for (const { field, run, optional } of steps) {
       const value = run(frame)
       if (isError(value)) return value
-      const unwrapped = optional ? unwrapOptional(value, () => notOptional(field, value, expr.id)) : value
+      const unwrapped = optional
+        ? unwrapOptional(value, () => notOptionalError(field, value, expr.id))
+        : value
       if (unwrapped === absent) fields.delete(field)
       else if (isError(unwrapped)) return unwrapped
       else fields.set(field, unwrapped)
@@ -118,7 +120,7 @@ export function planStruct(planner: NodePlanner, expr: Expr & { kind: 'struct' }
   })
 }
 
-const notOptional = (field: string, value: Value, id: number): CelError =>
+const notOptionalError = (field: string, value: Value, id: number): CelError =>
   new CelError(`cannot initialize optional entry '${field}' from non-optional value ${showValue(value)}`, id)
 
 /** The cost is charged even if construction fails. */

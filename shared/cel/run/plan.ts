@@ -3,7 +3,7 @@ import { type Expr, operators } from '../syntax/ast.ts'
 import { goTypeName } from '../values/goTypes.ts'
 import { CelError, OptionalValue, TypeValue, UintValue, type Value } from '../values/value.ts'
 import type { Attribute } from './attribute.ts'
-import { ConditionalAttribute, isKey, Path, withNodeId } from './attributes.ts'
+import { ConditionalAttribute, isKey, PathAttribute, withNodeId } from './attributes.ts'
 import { planCall } from './calls.ts'
 import { planComprehension } from './fold.ts'
 import { observe, type Step } from './frame.ts'
@@ -39,7 +39,7 @@ class Planner implements NodePlanner {
   plan(expr: Expr): PlannedNode {
     const planned = this.#planUntraced(expr)
     // Attribute paths record their own trace entries.
-    const isPath = planned.kind === 'attribute' && planned.attribute instanceof Path
+    const isPath = planned.kind === 'attribute' && planned.attribute instanceof PathAttribute
     if (!this.context.traced || (isPath && expr.kind !== 'call')) return planned
     const { id } = expr
     const run: Step = frame => {
@@ -79,7 +79,7 @@ class Planner implements NodePlanner {
       case 'select':
         return this.#planSelect(expr)
       case 'call':
-        return this.#call(expr)
+        return this.#planCall(expr)
       case 'list':
         return planList(this, expr)
       case 'map':
@@ -93,9 +93,9 @@ class Planner implements NodePlanner {
 
   #planVariable(name: string, id: number): PlannedNode {
     const read = this.#createReader(name, id)
-    if (!this.context.traced) return toPlannedNode(new Path(read))
+    if (!this.context.traced) return toPlannedNode(new PathAttribute(read))
     return toPlannedNode(
-      new Path(frame => {
+      new PathAttribute(frame => {
         const result = read(frame)
         if (frame.trace !== null) observe(frame.trace, id, result)
         return result
@@ -146,22 +146,22 @@ class Planner implements NodePlanner {
   /** Plans an expression as an attribute, wrapping it in a path if needed. */
   #planAttribute(expr: Expr): Attribute {
     const planned = this.plan(expr)
-    return planned.kind === 'attribute' ? planned.attribute : new Path(planned.run)
+    return planned.kind === 'attribute' ? planned.attribute : new PathAttribute(planned.run)
   }
 
-  #call(expr: Expr & { kind: 'call' }): PlannedNode {
+  #planCall(expr: Expr & { kind: 'call' }): PlannedNode {
     const [first, second, third] = expr.args
     if (first !== undefined && second !== undefined) {
-      if (expr.name === operators.index) return this.#index(expr.id, first, second, false)
+      if (expr.name === operators.index) return this.#planIndex(expr.id, first, second, false)
       if (expr.name === operators.optIndex || expr.name === operators.optSelect)
-        return this.#index(expr.id, first, second, true)
+        return this.#planIndex(expr.id, first, second, true)
       if (expr.name === operators.conditional && third !== undefined)
         return this.#planConditional(expr.id, first, second, third)
     }
     return planCall(this, expr)
   }
 
-  #index(id: number, operand: Expr, keyExpr: Expr, isOptional: boolean): PlannedNode {
+  #planIndex(id: number, operand: Expr, keyExpr: Expr, isOptional: boolean): PlannedNode {
     const attribute = this.#planAttribute(operand)
     const key = this.plan(keyExpr)
     if (key.kind === 'constant' && !isKey(key.value))

@@ -79,7 +79,7 @@ export class Builder {
 
   /** Deep-copies an expression with fresh IDs. */
   copy(expr: Expr): Expr {
-    const copies = (exprs: readonly Expr[]): readonly Expr[] => exprs.map(child => this.copy(child))
+    const copyAll = (exprs: readonly Expr[]): readonly Expr[] => exprs.map(child => this.copy(child))
     switch (expr.kind) {
       case 'literal':
       case 'ident':
@@ -88,10 +88,10 @@ export class Builder {
         return { ...expr, id: this.id(), operand: this.copy(expr.operand) }
       case 'call': {
         const target = expr.target === null ? null : this.copy(expr.target)
-        return { ...expr, id: this.id(), target, args: copies(expr.args) }
+        return { ...expr, id: this.id(), target, args: copyAll(expr.args) }
       }
       case 'list':
-        return { ...expr, id: this.id(), elements: copies(expr.elements) }
+        return { ...expr, id: this.id(), elements: copyAll(expr.elements) }
       case 'map': {
         const entries = expr.entries.map(entry => ({
           ...entry,

@@ -7,7 +7,7 @@ import type { Token, TokenKind } from './lexer.ts'
 export const maxExpressionLength = 100_000
 
 /** Allowed as field names, but not as identifiers. */
-export const reserved = new Set(
+export const reservedWords = new Set(
   'as break const continue else false for function if import in let loop package namespace null return true var void while'.split(
     ' ',
   ),

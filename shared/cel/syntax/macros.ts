@@ -21,7 +21,7 @@ interface Macro {
   readonly expand: Expand
 }
 
-const key = (name: string, args: number): string => `${name}/${args}`
+const key = (name: string, argCount: number): string => `${name}/${argCount}`
 
 const receiverMacros: ReadonlyMap<string, Macro> = new Map<string, Macro>([
   [key('all', 2), { family: 'standard', expand: all }],
@@ -182,7 +182,7 @@ function onlyIf(build: Builder, span: Span, predicate: Expr | null, step: Expr):
 }
 
 /** The filter argument is optional. */
-function filterAndTransform(rest: readonly Expr[]): {
+function splitFilterArgs(rest: readonly Expr[]): {
   readonly filter: Expr | null
   readonly transform: Expr
 } {
@@ -193,7 +193,7 @@ function filterAndTransform(rest: readonly Expr[]): {
 
 function map(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
   const createFold: FoldFactory = ({ rest }, builder, span) => {
-    const { filter, transform } = filterAndTransform(rest)
+    const { filter, transform } = splitFilterArgs(rest)
     return createListFold(builder, span, filter, transform)
   }
   return fold(call, build, 1, createFold, notIdentifierMessage)
@@ -207,7 +207,7 @@ function filter(call: MacroCall & { readonly target: Expr }, build: Builder): Ex
 
 function transformList(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
   const createFold: FoldFactory = ({ rest }, builder, span) => {
-    const { filter, transform } = filterAndTransform(rest)
+    const { filter, transform } = splitFilterArgs(rest)
     return createListFold(builder, span, filter, transform)
   }
   return fold(call, build, 2, createFold, simpleNameMessage)
@@ -215,7 +215,7 @@ function transformList(call: MacroCall & { readonly target: Expr }, build: Build
 
 function transformMap(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
   const createFold: FoldFactory = ({ variables: [key = ''], rest }, builder, span) => {
-    const { filter, transform } = filterAndTransform(rest)
+    const { filter, transform } = splitFilterArgs(rest)
     const insertArgs = [builder.accumulator(span), builder.ident(span, key), transform]
     return createMapFold(builder, span, filter, insertArgs)
   }
@@ -224,7 +224,7 @@ function transformMap(call: MacroCall & { readonly target: Expr }, build: Builde
 
 function transformMapEntry(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
   const createFold: FoldFactory = ({ rest }, builder, span) => {
-    const { filter, transform } = filterAndTransform(rest)
+    const { filter, transform } = splitFilterArgs(rest)
     return createMapFold(builder, span, filter, [builder.accumulator(span), transform])
   }
   return fold(call, build, 2, createFold, simpleNameMessage)
@@ -268,7 +268,7 @@ function expandOptional(
   if (variable?.kind !== 'ident')
     throw macroError(variable, `${name}() variable name must be a simple identifier`)
   const span = generatedSpan(call.span)
-  const bound = build.comprehension(call.span, {
+  const binding = build.comprehension(call.span, {
     range: build.list(span, []),
     variable: '#unused',
     second: null,
@@ -281,7 +281,7 @@ function expandOptional(
   })
   return build.call(call.span, operators.conditional, [
     build.call(span, 'hasValue', [], call.target),
-    wrap(bound),
+    wrap(binding),
     build.call(span, 'optional.none', []),
   ])
 }

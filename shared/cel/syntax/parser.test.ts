@@ -28,7 +28,7 @@ function formatExpr(expr: Expr): string {
         ? `has(${formatExpr(expr.operand)}.${expr.field})`
         : `${formatExpr(expr.operand)}.${expr.field}`
     case 'call':
-      return `(${[expr.name, ...(expr.target === null ? [] : [expr.target]), ...expr.args].map(part => (typeof part === 'string' ? part : formatExpr(part))).join(' ')})`
+      return `(${[expr.name, ...(expr.target === null ? [] : [expr.target]), ...expr.args].map(expectedError => (typeof expectedError === 'string' ? expectedError : formatExpr(expectedError))).join(' ')})`
     case 'list':
       return `[${expr.elements.map(formatExpr).join(' ')}]`
     case 'comprehension':
@@ -80,8 +80,8 @@ describe('syntax errors match the API server', () => {
     ['[1].all(a.b, true)', 'argument must be a simple name'],
     ['', '1:0: Syntax error: mismatched input'],
     ["'é' + é", "1:7: Syntax error: token recognition error at: 'é'"],
-  ])('rejects %j', (source, part) => {
-    expect(getParseError(source)).toContain(part)
+  ])('rejects %j', (source, expectedError) => {
+    expect(getParseError(source)).toContain(expectedError)
   })
 
   it('positions the caret by code point', () => {

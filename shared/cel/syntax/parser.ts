@@ -10,7 +10,7 @@ import {
   multiplicativeOperators,
   operandStart,
   relationalOperators,
-  reserved,
+  reservedWords,
   spanBetween,
   spanOf,
   startsOperand,
@@ -107,10 +107,10 @@ class Parser extends TokenReader {
   #buildBalancedTree(operator: string, terms: readonly Expr[], offsets: readonly number[]): Expr {
     const middle = Math.floor(offsets.length / 2)
     const at = offsets[middle]
-    const [only] = terms
+    const [firstTerm] = terms
     if (at === undefined) {
-      if (only === undefined) throw this.unexpected(operandStart)
-      return only
+      if (firstTerm === undefined) throw this.unexpected(operandStart)
+      return firstTerm
     }
     const left = this.#buildBalancedTree(operator, terms.slice(0, middle + 1), offsets.slice(0, middle))
     const right = this.#buildBalancedTree(operator, terms.slice(middle + 1), offsets.slice(middle + 1))
@@ -172,7 +172,7 @@ class Parser extends TokenReader {
     let operand = first
     for (;;) {
       if (this.isNext('.')) operand = this.#parseSelectOrCall(operand)
-      else if (this.isNext('[')) operand = this.#index(operand)
+      else if (this.isNext('[')) operand = this.#parseIndex(operand)
       else return operand
     }
   }
@@ -197,7 +197,7 @@ class Parser extends TokenReader {
     if (!this.isNext('('))
       return this.#builder.select({ at, start: operand.start, end: field.end }, operand, field.text)
     const { open, args, end } = this.#parseArguments()
-    return this.#call({ at: open, start: operand.start, end }, field.text, args, operand)
+    return this.#buildCall({ at: open, start: operand.start, end }, field.text, args, operand)
   }
 
   #parseFieldName(before: Token): Token {
@@ -211,13 +211,15 @@ class Parser extends TokenReader {
   }
 
   #parseArguments(): { readonly open: number; readonly args: readonly Expr[]; readonly end: number } {
-    const open = this.enter(')').start
-    const args = this.#list(')', index => this.#parseExpression(index === 0 ? argumentStart : operandStart))
+    const open = this.openBracket(')').start
+    const args = this.#parseItems(')', index =>
+      this.#parseExpression(index === 0 ? argumentStart : operandStart),
+    )
     return { open, args, end: this.expect(')').end }
   }
 
-  #index(operand: Expr): Expr {
-    const at = this.enter(']').start
+  #parseIndex(operand: Expr): Expr {
+    const at = this.openBracket(']').start
     const isOptional = this.isNext('?')
     if (isOptional) this.consume()
     if (isOptional && !this.#options.optionalSyntax) throw syntaxError("unsupported syntax '[?'", at)
@@ -227,7 +229,7 @@ class Parser extends TokenReader {
     return this.#builder.call({ at, start: operand.start, end }, operator, [operand, index])
   }
 
-  #call(span: Span, name: string, args: readonly Expr[], target: Expr | null): Expr {
+  #buildCall(span: Span, name: string, args: readonly Expr[], target: Expr | null): Expr {
     const expanded = expandMacro({ name, target, args, span }, this.#builder, this.#options.macros)
     return expanded ?? this.#builder.call(span, name, args, target)
   }
@@ -272,16 +274,16 @@ class Parser extends TokenReader {
     if (this.isNext('[')) return this.#parseListLiteral()
     if (this.isNext('{')) return this.#parseMapLiteral()
     if (!this.isNext('(')) throw this.unexpected(operandStart)
-    this.enter(')')
+    this.openBracket(')')
     const inner = this.#parseExpression()
     this.expect(')')
     return inner
   }
 
   #parseListLiteral(): Expr {
-    const open = this.enter(']').start
+    const open = this.openBracket(']').start
     const optional: number[] = []
-    const elements = this.#list(']', index => {
+    const elements = this.#parseItems(']', index => {
       if (this.#consumeOptional()) optional.push(index)
       return this.#parseExpression()
     })
@@ -290,8 +292,8 @@ class Parser extends TokenReader {
   }
 
   #parseMapLiteral(): Expr {
-    const open = this.enter('}').start
-    const entries = this.#list('}', (): MapEntry => {
+    const open = this.openBracket('}').start
+    const entries = this.#parseItems('}', (): MapEntry => {
       const optional = this.#consumeOptional()
       const key = this.#parseExpression()
       const at = this.expect(':').start
@@ -310,13 +312,13 @@ class Parser extends TokenReader {
     this.consume()
     const name = leadingDot + first.text
     const isCall = this.isNext('(')
-    if (reserved.has(first.text) && !isCall)
+    if (reservedWords.has(first.text) && !isCall)
       this.issues.push({ message: `reserved identifier: ${first.text}`, at: first.start })
     if (!isCall) return this.#builder.ident(spanOf(first), name)
     const { open, args, end } = this.#parseArguments()
-    if (reserved.has(first.text))
+    if (reservedWords.has(first.text))
       this.issues.push({ message: `reserved identifier: ${first.text}`, at: first.start })
-    return this.#call({ at: open, start: first.start, end }, name, args, null)
+    return this.#buildCall({ at: open, start: first.start, end }, name, args, null)
   }
 
   /** Consumes a dotted name if `{` follows it; otherwise returns null. */
@@ -335,8 +337,8 @@ class Parser extends TokenReader {
   }
 
   #parseMessageLiteral(typeName: string, first: Token): Expr {
-    const at = this.enter('}').start
-    const fields = this.#list('}', (index): Entry & { readonly field: string } => {
+    const at = this.openBracket('}').start
+    const fields = this.#parseItems('}', (index): Entry & { readonly field: string } => {
       const optional = this.#consumeOptional()
       const { kind } = this.token
       if (index === 0 && kind !== 'ident' && kind !== 'escaped')
@@ -357,7 +359,7 @@ class Parser extends TokenReader {
   }
 
   /** Parses items up to, but not including, the closing bracket. */
-  #list<T>(closing: ')' | ']' | '}', parseItem: (index: number) => T): readonly T[] {
+  #parseItems<T>(closing: ')' | ']' | '}', parseItem: (index: number) => T): readonly T[] {
     const items: T[] = []
     if (this.isNext(closing)) return items
     // `[,]` and `{,}` are valid empty literals.

@@ -63,7 +63,7 @@ export class TokenReader {
   }
 
   /** Consumes an opening bracket. */
-  enter(closing: string): Token {
+  openBracket(closing: string): Token {
     this.openBrackets.push(closing)
     return this.consume()
   }
@@ -100,12 +100,12 @@ export class TokenReader {
   unexpected(
     expected: string,
     reason: 'mismatched' | 'extraneous' | 'no viable alternative' = 'mismatched',
-    before = '.',
+    precedingText = '.',
   ): CelSyntaxError {
     const { text, start, kind } = this.token
     const message =
       reason === 'no viable alternative'
-        ? `Syntax error: no viable alternative at input '${before}${kind === 'end' ? '' : text}'`
+        ? `Syntax error: no viable alternative at input '${precedingText}${kind === 'end' ? '' : text}'`
         : `Syntax error: ${reason} input '${text}' expecting ${expected}`
     return syntaxError(message, start)
   }

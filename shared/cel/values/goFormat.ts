@@ -7,10 +7,10 @@ import { DurationValue, ListValue, MapValue, TimestampValue, UintValue, type Val
 /** Formats values like Go's `fmt` package, to reproduce API server messages. */
 
 /** Real addresses vary between runs, so this uses a fixed one. */
-export const goPointer = (type: string): string => `(${type})(0xc000000000)`
+export const formatGoPointer = (type: string): string => `(${type})(0xc000000000)`
 
 /** Formats like `%v`. */
-export function goPlain(value: Value): string {
+export function formatGoValue(value: Value): string {
   if (value === null) return 'NULL_VALUE'
   if (value instanceof StringList || isLiteralList(value))
     return `[${Array.from(value, formatElement).join(' ')}]`
@@ -25,7 +25,7 @@ const formatEntries = (map: MapValue, format: (value: Value) => string): readonl
   Array.from(map.keys(), key => `${format(key)}:${format(map.get(key) ?? null)}`).sort()
 
 /** Formats like `%#v`. */
-export function goLiteral(value: Value): string {
+export function formatGoLiteral(value: Value): string {
   if (value === null) return '0'
   if (value instanceof UintValue) return hex(value.value)
   if (value instanceof Uint8Array)
@@ -47,7 +47,7 @@ function elementLiteral(value: Value): string {
     return value instanceof UintValue ? hex(value.value) : formatElement(value)
   return value instanceof DurationValue
     ? `types.Duration{Duration:${value.nanoseconds}}`
-    : goPointer(goTypeName(value))
+    : formatGoPointer(goTypeName(value))
 }
 
 function dateLiteral({ nanoseconds, offsetMinutes }: TimestampValue): string {
@@ -61,16 +61,16 @@ function dateLiteral({ nanoseconds, offsetMinutes }: TimestampValue): string {
 }
 
 /** Formats like `%q`, including the `%!q(…)` output for unsupported types. */
-export function goQuoted(value: Value): string {
-  if (value === null) return quotedCharacter(0n)
-  if (typeof value === 'bigint') return quotedCharacter(value)
-  if (value instanceof UintValue) return quotedCharacter(value.value)
+export function formatGoQuoted(value: Value): string {
+  if (value === null) return quoteCharacter(0n)
+  if (typeof value === 'bigint') return quoteCharacter(value)
+  if (value instanceof UintValue) return quoteCharacter(value.value)
   if (typeof value === 'boolean' || typeof value === 'number')
     return `%!q(${goTypeName(value)}=${showValue(value)})`
   return quoteGo(value instanceof Uint8Array ? new TextDecoder().decode(value) : showValue(value))
 }
 
-function quotedCharacter(code: bigint): string {
+function quoteCharacter(code: bigint): string {
   const isCharacter = code >= 0n && code <= 0x10ffffn && (code < 0xd800n || code > 0xdfffn)
   const character = isCharacter ? String.fromCodePoint(Number(code)) : '\ufffd'
   if (character === "'") return "'\\''"

@@ -13,7 +13,7 @@ export function createTimestamp(nanoseconds: bigint, offsetMinutes = 0): Timesta
 }
 
 /** Returns an error if the duration overflows int64 nanoseconds. */
-export function checkDuration(nanoseconds: bigint): DurationValue | CelError {
+export function createDuration(nanoseconds: bigint): DurationValue | CelError {
   return BigInt.asIntN(64, nanoseconds) === nanoseconds
     ? new DurationValue(nanoseconds)
     : new CelError('integer overflow')
@@ -25,7 +25,7 @@ export const addTime = (
 ): TimestampValue | CelError => createTimestamp(nanoseconds + delta, offsetMinutes)
 
 export const subtractTimes = (a: TimestampValue, b: TimestampValue): DurationValue | CelError =>
-  checkDuration(a.nanoseconds - b.nanoseconds)
+  createDuration(a.nanoseconds - b.nanoseconds)
 
 function floorSeconds(nanoseconds: bigint): bigint {
   return (nanoseconds - fractionOf(nanoseconds)) / nanosPerSecond
@@ -154,9 +154,9 @@ export function parseDuration(text: string): DurationValue | null {
   if (text === '0' || text === '+0' || text === '-0') return new DurationValue(0n)
   if (!durationPattern.test(text)) return null
   let total = 0n
-  for (const [, whole = '', fraction = '', name = ''] of text.matchAll(durationPartPattern)) {
+  for (const [, integer = '', fraction = '', name = ''] of text.matchAll(durationPartPattern)) {
     const unit = units.get(name) ?? 0n
-    total += BigInt(whole || '0') * unit
+    total += BigInt(integer || '0') * unit
     // Digits below a nanosecond are dropped.
     if (fraction !== '') total += (BigInt(fraction) * unit) / 10n ** BigInt(fraction.length)
   }

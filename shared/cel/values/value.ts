@@ -110,7 +110,7 @@ export function unwrapOptional(value: Value): Value {
 }
 
 /** Thrown to abort evaluation when iteration reaches an element that violates its schema. */
-export class InvalidElement extends Error {
+export class InvalidElementError extends Error {
   readonly error: CelError
 
   constructor(error: CelError) {

@@ -105,7 +105,9 @@ describe('lists and maps', () => {
     if (value instanceof CelError) throw new Error(value.message)
     expect(value.get(1)).toBe('int')
     expect(value.get(new UintValue(1n))).toBe('int')
-    expect(insertEntry(value, 1, 'duplicate')).toMatchObject({ message: 'insert failed: key 1 already exists' })
+    expect(insertEntry(value, 1, 'duplicate')).toMatchObject({
+      message: 'insert failed: key 1 already exists',
+    })
   })
 
   it('truncates long value previews', () => {

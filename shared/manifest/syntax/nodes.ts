@@ -41,7 +41,7 @@ export class NodeFactory {
   }
 
   /** Reads an anchor and a tag, and moves to the next token. Outside brackets, stops at the end of the line. */
-  properties(isFlow: boolean): Properties | null {
+  readProperties(isFlow: boolean): Properties | null {
     const cursor = this.#cursor
     let properties: Properties | null = null
     while (cursor.char === '&' || cursor.char === '!') {
@@ -81,7 +81,7 @@ export class NodeFactory {
     return node
   }
 
-  alias(): TreeNode {
+  readAlias(): TreeNode {
     const cursor = this.#cursor
     const from = cursor.offset
     if (!cursor.advance(anchorPattern)) throw cursor.error('property')

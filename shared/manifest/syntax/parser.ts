@@ -9,7 +9,7 @@ import { scanBlock, scanPlain, scanQuoted } from './scanScalar.ts'
  */
 type Position = 'afterKey' | 'afterDash' | 'explicit'
 
-const reserved: ReadonlySet<string> = new Set(',]}%@`')
+const reservedChars: ReadonlySet<string> = new Set(',]}%@`')
 
 /** Recursive descent parser for one document in the YAML dialect that kubectl reads, which includes JSON. */
 export class Parser {
@@ -39,7 +39,7 @@ export class Parser {
     const { column, lineStart } = cursor
     if (allowsBlock && cursor.isAtIndicator('-')) return this.#parseBlockList(column)
     if (allowsBlock && cursor.isAtIndicator('?')) return this.#parseBlockMap(column, null)
-    const properties = this.#nodes.properties(false)
+    const properties = this.#nodes.readProperties(false)
     if (properties !== null && (cursor.isFirstOnLine || cursor.isAtEnd)) {
       if (propertyLines === 2) throw cursor.error('property', properties.from)
       return this.#nodes.attach(properties, this.#parseBlockNode(indent, position, propertyLines + 1))
@@ -104,7 +104,7 @@ export class Parser {
         ? this.#nodes.entry(from, key, ++cursor.offset, this.#parseBlockNode(column, 'explicit'))
         : this.#nodes.entry(from, key, -1, null)
     }
-    const key = this.#parseInlineNode(this.#nodes.properties(false), column, false)
+    const key = this.#parseInlineNode(this.#nodes.readProperties(false), column, false)
     if (!this.#isAtColon() || cursor.lineStart !== lineStart) throw cursor.error('missingColon', from)
     return this.#parseEntryValue(key, column)
   }
@@ -131,7 +131,7 @@ export class Parser {
       case '[':
         return this.#parseFlowList()
       case '*':
-        return nodes.alias()
+        return nodes.readAlias()
       case '"':
         return nodes.scalar('double', scanQuoted(cursor, this.#isJson ? 'json' : 'double'), offset)
       case "'":
@@ -146,7 +146,7 @@ export class Parser {
       case ':':
         if (cursor.isAtIndicator(char) || (isFlow && char !== '-')) return null
     }
-    return reserved.has(char) ? null : nodes.scalar('plain', scanPlain(cursor, indent, isFlow), offset)
+    return reservedChars.has(char) ? null : nodes.scalar('plain', scanPlain(cursor, indent, isFlow), offset)
   }
 
   #parseFlowMap(): TreeNode {
@@ -197,7 +197,7 @@ export class Parser {
 
   #parseFlowNode(): TreeNode {
     this.#cursor.skip()
-    const node = this.#parseInlineNode(this.#nodes.properties(true), -1, true)
+    const node = this.#parseInlineNode(this.#nodes.readProperties(true), -1, true)
     this.#cursor.skip()
     return node
   }

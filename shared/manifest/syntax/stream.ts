@@ -28,7 +28,7 @@ export function* parseStream(
   const budget = new Budget()
   let index = 0
   let from = 0
-  for (const { cursor, isPreamble } of sections(text)) {
+  for (const { cursor, isPreamble } of splitSections(text)) {
     do {
       if (index >= manifestLimits.documents) throw new LimitError('documents')
       problems.document = index
@@ -62,17 +62,17 @@ export function findOversized<File extends { readonly text: string }>(
 
 /** Stops at a syntax error, which the full parse reports later. */
 function countNodes(text: string, budget: Budget): void {
-  const ignored = new ProblemList(new LineIndex(text))
-  for (const { cursor } of sections(text))
+  const ignoredProblems = new ProblemList(new LineIndex(text))
+  for (const { cursor } of splitSections(text))
     while (!cursor.isAtEnd) {
       budget.addNode()
-      const result = parseDocument(cursor, new CountingNodeFactory(cursor, ignored, budget))
+      const result = parseDocument(cursor, new CountingNodeFactory(cursor, ignoredProblems, budget))
       if (result instanceof YamlSyntaxError) return
     }
 }
 
 /** Yields a cursor for each section between separators. The preamble precedes the first one. */
-function* sections(text: string): Generator<{ readonly cursor: Cursor; readonly isPreamble: boolean }> {
+function* splitSections(text: string): Generator<{ readonly cursor: Cursor; readonly isPreamble: boolean }> {
   let start = 0
   let isPreamble = true
   const cursorUpTo = (end: number): Cursor => {
@@ -122,9 +122,9 @@ const invalidInJson = /[\u0000-\u0008\u000b\u000c\u000e-\u001f]|\r(?!\n)/
 const invalidInYaml =
   /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u0084\u0086-\u009f\ufffe\uffff]|\r(?!\n)/
 
-function checkCharacters(cursor: Cursor, from: number, to: number, invalid: RegExp): void {
+function checkCharacters(cursor: Cursor, from: number, to: number, pattern: RegExp): void {
   const text = cursor.text.slice(from, to)
   if (!text.isWellFormed()) throw cursor.error('encoding', from + text.search(/\p{Surrogate}/u))
-  const index = text.search(invalid)
+  const index = text.search(pattern)
   if (index >= 0) throw cursor.error(text[index] === '\r' ? 'carriageReturn' : 'control', from + index)
 }

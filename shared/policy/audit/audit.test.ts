@@ -11,7 +11,11 @@ import { AuditTally } from './tally.ts'
 import type { AuditFinding } from './types.ts'
 
 const group = 'admissionregistration.k8s.io'
-const info = (resource: string, kind: string, overrides: Partial<ResourceInfo> = {}): ResourceInfo => ({
+const resourceInfo = (
+  resource: string,
+  kind: string,
+  overrides: Partial<ResourceInfo> = {},
+): ResourceInfo => ({
   group: 'apps',
   version: 'v1',
   resource,
@@ -25,7 +29,7 @@ const info = (resource: string, kind: string, overrides: Partial<ResourceInfo> =
   subresources: [],
   ...overrides,
 })
-const deployments = info('deployments', 'Deployment')
+const deployments = resourceInfo('deployments', 'Deployment')
 const deployment = (name: string, replicas: number): KubeObject => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
@@ -89,7 +93,10 @@ it.each([
   [['Warn', 'Audit'], 'warned'],
   [['Audit'], 'audited'],
 ] as const)('maps validationActions %s to an effect', (actions, effect) => {
-  const cluster = createCluster([policy('max-replicas', 'object.spec.replicas < 3'), binding('max-replicas', actions)])
+  const cluster = createCluster([
+    policy('max-replicas', 'object.spec.replicas < 3'),
+    binding('max-replicas', actions),
+  ])
   expect(audit(cluster, deployment('x', 2)).findings).toEqual([])
   expect(audit(cluster, deployment('x', 3))).toMatchObject({
     evaluations: 1,
@@ -156,7 +163,7 @@ it('replaces existing objects with draft objects of the same name and adds new o
 })
 
 it("reports the objects for which a draft's webhooks would be called", () => {
-  const hook = (name: string): KubeObject => ({
+  const webhookConfiguration = (name: string): KubeObject => ({
     apiVersion: `${group}/v1`,
     kind: 'ValidatingWebhookConfiguration',
     metadata: { name },
@@ -170,7 +177,7 @@ it("reports the objects for which a draft's webhooks would be called", () => {
       },
     ],
   })
-  const cluster = withDraft(createCluster([hook('other')]), [hook('draft')])
+  const cluster = withDraft(createCluster([webhookConfiguration('other')]), [webhookConfiguration('draft')])
   const auditor = new Auditor(cluster, { ...options, webhooks: new Set(['draft']) })
   const labeled = { ...deployment('x', 1), metadata: { name: 'x', namespace: 'a', labels: { a: 'b' } } }
   expect(auditor.audit(labeled, deployments).findings).toMatchObject([
@@ -190,16 +197,16 @@ it('audits one version of each matched resource and skips high-churn resources',
     },
   }
   const resources = [
-    info('deployments', 'Deployment', { version: 'v1beta1', preferred: false }),
+    resourceInfo('deployments', 'Deployment', { version: 'v1beta1', preferred: false }),
     deployments,
-    info('events', 'Event', { group: '' }),
-    info('reviews', 'Review', { verbs: ['create'] }),
-    info('pods', 'Pod', { group: '' }),
+    resourceInfo('events', 'Event', { group: '' }),
+    resourceInfo('reviews', 'Review', { verbs: ['create'] }),
+    resourceInfo('pods', 'Pod', { group: '' }),
   ]
-  const names = (cluster: ClusterState) =>
+  const auditedResources = (cluster: ClusterState) =>
     getAuditResources(cluster, new Set()).map(resource => `${resource.version} ${resource.resource}`)
-  expect(names(createCluster([deploymentPolicy], resources))).toEqual(['v1 deployments'])
-  expect(names(createCluster([wildcardPolicy], resources))).toEqual(['v1 deployments', 'v1 pods'])
+  expect(auditedResources(createCluster([deploymentPolicy], resources))).toEqual(['v1 deployments'])
+  expect(auditedResources(createCluster([wildcardPolicy], resources))).toEqual(['v1 deployments', 'v1 pods'])
 })
 
 const finding = (overrides: Partial<AuditFinding> = {}): AuditFinding => ({
@@ -250,7 +257,10 @@ const createReport = (...findings: readonly AuditFinding[]): AuditReport => ({
 })
 
 it('appends gaps after the findings in CSV', () => {
-  const text = formatAuditCsv({ ...createReport(finding({ message: 'not allowed' })), gaps: ['Cannot list pods.'] })
+  const text = formatAuditCsv({
+    ...createReport(finding({ message: 'not allowed' })),
+    gaps: ['Cannot list pods.'],
+  })
   expect(text.split('\r\n').slice(1)).toEqual([
     ',denied,ValidatingAdmissionPolicy,p,b,,,not allowed,,v1,Pod,a,x',
     ',incomplete,,,,,,Cannot list pods.,,,,,',

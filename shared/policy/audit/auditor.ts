@@ -250,7 +250,12 @@ function getValidationFindings(
     namespace,
   )
   const evalContext = { ...baseContext, omitValues: true }
-  const { failures, ignored, unknown, conditions } = evaluateValidatingPolicy(compiled, evalContext)
+  const {
+    failures,
+    ignoredErrors,
+    unknownReason: unknown,
+    conditions,
+  } = evaluateValidatingPolicy(compiled, evalContext)
   const effect = toEffect(binding.validationActions)
   if (conditions.type !== 'false')
     coverage.push({
@@ -262,7 +267,7 @@ function getValidationFindings(
   const unknownReason = conditions.type === 'unknown' ? conditions.reason : unknown
   return [
     ...failures.map(({ message, field }) => ({ ...base, effect, message, field })),
-    ...ignored.map(({ message, field }) => ({ ...base, effect: 'error' as const, message, field })),
+    ...ignoredErrors.map(({ message, field }) => ({ ...base, effect: 'error' as const, message, field })),
     ...(unknownReason === null
       ? []
       : [{ ...base, effect: 'unknown' as const, message: `Result unknown: ${unknownReason}.` }]),

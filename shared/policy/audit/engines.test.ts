@@ -10,11 +10,16 @@ import { AuditTally } from './tally.ts'
 import type { AuditFinding } from './types.ts'
 
 const user = { username: 'admin', groups: ['system:masters'] } as EngineAuditOptions['user']
-const pods = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE'], resources: ['pods'] }
+const podRule = {
+  apiGroups: [''],
+  apiVersions: ['v1'],
+  operations: ['CREATE', 'UPDATE'],
+  resources: ['pods'],
+}
 const celPolicy = (spec: object = {}): KubeObject =>
   createObject('policies.kyverno.io/v1', 'ValidatingPolicy', 'deny-all', {
     spec: {
-      matchConstraints: { resourceRules: [pods] },
+      matchConstraints: { resourceRules: [podRule] },
       validations: [{ expression: 'false', message: 'not allowed' }],
       ...spec,
     },
@@ -42,7 +47,11 @@ it.each([
   ['Warn', { validationActions: ['Warn'] }, 'warned'],
   ['Audit', { validationActions: ['Audit'] }, 'audited'],
   ['no background scan', { evaluation: { background: { enabled: false } } }, 'denied'],
-  ['only UPDATE', { matchConstraints: { resourceRules: [{ ...pods, operations: ['UPDATE'] }] } }, 'denied'],
+  [
+    'only UPDATE',
+    { matchConstraints: { resourceRules: [{ ...podRule, operations: ['UPDATE'] }] } },
+    'denied',
+  ],
 ])('finds one violation for a policy with %s', (_, spec, effect) => {
   expect(audit([celPolicy(spec)]).findings).toMatchObject([
     { engine: 'Kyverno', policy: 'deny-all', effect, message: 'not allowed' },
@@ -62,7 +71,11 @@ it('defers to a generated native policy only if that policy is bound', () => {
   const binding = createObject(native.apiVersion, `${native.kind}Binding`, 'vpol-deny-all-binding')
   expect(audit([source, native]).findings).toHaveLength(1)
   expect(audit([source, native, binding]).findings).toEqual([])
-  const finding = { kind: native.kind, policy: 'vpol-deny-all', binding: 'vpol-deny-all-binding' } as AuditFinding
+  const finding = {
+    kind: native.kind,
+    policy: 'vpol-deny-all',
+    binding: 'vpol-deny-all-binding',
+  } as AuditFinding
   expect(createAuditor([source, native, binding]).withSource(finding).generatedFrom).toMatchObject({
     policy: 'deny-all',
   })
@@ -91,13 +104,13 @@ it('exports engine results in a separate JSON field and as SARIF notes by defaul
     gaps: [],
     engines: { gaps: ['Forbidden.'], findings: [{}] },
   })
-  const sarif = (countsEngines: boolean): unknown =>
-    JSON.parse(formatAuditSarif({ ...report, countEngines: countsEngines }, '1')).runs[0]
-  expect(sarif(false)).toMatchObject({
+  const getSarifRun = (countEngines: boolean): unknown =>
+    JSON.parse(formatAuditSarif({ ...report, countEngines }, '1')).runs[0]
+  expect(getSarifRun(false)).toMatchObject({
     results: [{ level: 'note' }],
     invocations: [{ executionSuccessful: true }],
   })
-  expect(sarif(true)).toMatchObject({
+  expect(getSarifRun(true)).toMatchObject({
     results: [{ level: 'error' }],
     invocations: [{ executionSuccessful: false }],
   })

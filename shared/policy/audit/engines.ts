@@ -63,11 +63,11 @@ export function getAffectedPolicyNames(object: KubeObject): readonly string[] {
 /** Adds the kinds of these engine objects to discovery, such as a new template's constraint kind. */
 export function withEngineKinds(cluster: ClusterState, objects: readonly KubeObject[]): ClusterState {
   const { resources } = cluster.served
-  const added = objects
+  const addedResources = objects
     .filter(isEngineObject)
     .map(inferResourceInfo)
     .filter(({ group, kind }) => !resources.some(info => info.group === group && info.kind === kind))
-  return { ...cluster, served: { ...cluster.served, resources: [...resources, ...added] } }
+  return { ...cluster, served: { ...cluster.served, resources: [...resources, ...addedResources] } }
 }
 
 /** Returns the `Kind/name` of each Kubernetes admission policy that Kyverno or Gatekeeper generates. */
@@ -116,12 +116,12 @@ export class EngineAuditor {
     this.#cluster = cluster
     this.#options = options
     const state = readEngines(cluster)
-    const types = ['validate', 'verifyImages', ...(options.isComparison ? ['mutate'] : [])]
+    const ruleTypes = ['validate', 'verifyImages', ...(options.isComparison ? ['mutate'] : [])]
     for (const policy of state.policies)
       for (const check of policy.checks) {
         const names = [policy.ref.name, check.binding?.ref.name ?? policy.ref.name]
         if (this.#recordGeneratedPolicy(policy, check) || !names.some(options.isSelected)) continue
-        if (types.includes(check.rule.type)) this.#checks.add(check)
+        if (ruleTypes.includes(check.rule.type)) this.#checks.add(check)
         else if (options.isComparison)
           this.#uncertainties.add(
             `${policy.kind} ${policy.ref.name} has a ${check.rule.type} rule, which is not evaluated.`,
@@ -214,13 +214,13 @@ export class EngineAuditor {
       : evaluate('audit', check => matchesOperation(check, 'CREATE') === (request.operation === 'CREATE'))
     const disabledChecks = findDisabledChecks(results)
     if (disabledChecks.size === 0) return results
-    const retried = evaluate('admission', check => disabledChecks.has(check))
-    for (const { binding } of findDisabledChecks(retried))
+    const admissionResults = evaluate('admission', check => disabledChecks.has(check))
+    for (const { binding } of findDisabledChecks(admissionResults))
       if (binding !== null)
         this.#uncertainties.add(
           `Constraint ${binding.ref.name} has no action for Gatekeeper’s webhook and was not evaluated.`,
         )
-    return isComparison ? results : [...results, ...retried]
+    return isComparison ? results : [...results, ...admissionResults]
   }
 
   #recordGeneratedPolicy(policy: EnginePolicy, check: EngineCheck): boolean {

@@ -52,44 +52,44 @@ const keyOf = (result: AuditFinding | Coverage): string => `${result.kind} ${for
 
 /** Compares an object's results before and after a change, ignoring message and binding renames. */
 export function compareResults(before: ObjectAuditResult, after: ObjectAuditResult): readonly ImpactItem[] {
-  const unknown = [
+  const unknownFindings = [
     ...after.findings.filter(({ effect }) => effect === 'unknown'),
     ...findUnknownMatches(before),
   ]
-  const unknownKeys = new Set(unknown.map(keyOf))
+  const unknownKeys = new Set(unknownFindings.map(keyOf))
   const unknownMatchKeys = new Set([...findUnknownMatches(before), ...findUnknownMatches(after)].map(keyOf))
   const isMatchKnown = (coverage: Coverage): boolean => !unknownMatchKeys.has(keyOf(coverage))
   const isKnown = (result: AuditFinding | Coverage): boolean => !unknownKeys.has(keyOf(result))
-  const added = differenceBy(after.findings, before.findings, findingKey).filter(
+  const newFindings = differenceBy(after.findings, before.findings, findingKey).filter(
     ({ effect }) => effect !== 'unknown' && effect !== 'called',
   )
-  const allowed = differenceBy(before.findings, after.findings, findingKey).filter(
+  const liftedDenials = differenceBy(before.findings, after.findings, findingKey).filter(
     finding => finding.effect === 'denied' && isKnown(finding),
   )
   const [oldCoverage, newCoverage] = [
     before.coverage.filter(isMatchKnown),
     after.coverage.filter(isMatchKnown),
   ]
-  const lost = differenceBy(oldCoverage, newCoverage, coverageKey)
+  const lostCoverage = differenceBy(oldCoverage, newCoverage, coverageKey)
   const filterEnforced = (entries: readonly Coverage[]) => entries.filter(({ isEnforced }) => isEnforced)
-  const weakened = differenceBy(
+  const unenforcedCoverage = differenceBy(
     differenceBy(filterEnforced(oldCoverage), filterEnforced(newCoverage), coverageKey),
-    lost,
+    lostCoverage,
     coverageKey,
   )
-  const addedKeys = new Set(added.map(keyOf))
-  const gained = differenceBy(newCoverage, oldCoverage, coverageKey).filter(
+  const addedKeys = new Set(newFindings.map(keyOf))
+  const gainedCoverage = differenceBy(newCoverage, oldCoverage, coverageKey).filter(
     entry => isKnown(entry) && !addedKeys.has(keyOf(entry)),
   )
   const isWebhook = ({ webhook }: Coverage): boolean => webhook !== undefined
   return [
-    ...[...added, ...unknown].flatMap(finding =>
+    ...[...newFindings, ...unknownFindings].flatMap(finding =>
       finding.effect === 'reported' ? [] : toImpactItem(finding.effect, finding),
     ),
-    ...allowed.map(finding => toImpactItem('allowed', finding)),
-    ...toCoverageItems(lost, entry => (isWebhook(entry) ? 'uncalled' : 'uncovered')),
-    ...toCoverageItems(weakened, () => 'unenforced'),
-    ...toCoverageItems(gained, entry => (isWebhook(entry) ? 'called' : 'covered')),
+    ...liftedDenials.map(finding => toImpactItem('allowed', finding)),
+    ...toCoverageItems(lostCoverage, entry => (isWebhook(entry) ? 'uncalled' : 'uncovered')),
+    ...toCoverageItems(unenforcedCoverage, () => 'unenforced'),
+    ...toCoverageItems(gainedCoverage, entry => (isWebhook(entry) ? 'called' : 'covered')),
   ]
 }
 
@@ -98,9 +98,9 @@ export function compareResults(before: ObjectAuditResult, after: ObjectAuditResu
  * definitely match the object.
  */
 function findUnknownMatches({ findings, coverage }: ObjectAuditResult): readonly AuditFinding[] {
-  const matched = coverage.filter(({ engine }) => engine !== undefined)
-  const unknown = findings.filter(({ effect }) => effect === 'unknown')
-  return differenceBy<AuditFinding | Coverage, AuditFinding>(unknown, matched, keyOf)
+  const engineCoverage = coverage.filter(({ engine }) => engine !== undefined)
+  const unknownFindings = findings.filter(({ effect }) => effect === 'unknown')
+  return differenceBy<AuditFinding | Coverage, AuditFinding>(unknownFindings, engineCoverage, keyOf)
 }
 
 const findingKey = (finding: AuditFinding): string =>

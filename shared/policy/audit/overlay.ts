@@ -10,7 +10,7 @@ import type { ObjectChange } from './types.ts'
 
 export const admissionGroup = 'admissionregistration.k8s.io'
 
-const identity = ({ metadata }: KubeObject): string => `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`
+const keyOf = ({ metadata }: KubeObject): string => `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`
 
 function matchesQuery(object: KubeObject, { group, kind, namespace, name }: ObjectQuery): boolean {
   return (
@@ -66,8 +66,8 @@ export function applyChanges(
     .flatMap(({ before, after }) => after ?? before ?? [])
     .filter(object => matchesQuery(object, query))
   if (changed.length === 0 || result.state === 'loading') return result
-  const replaced = new Set(changed.map(identity))
-  const unchanged = itemsOf(result).filter(object => !replaced.has(identity(object)))
+  const replacedKeys = new Set(changed.map(keyOf))
+  const unchanged = itemsOf(result).filter(object => !replacedKeys.has(keyOf(object)))
   const added = changes
     .flatMap(({ after }) => after ?? [])
     .filter(object => matchesQuery(object, query) && isSelected(object))

@@ -125,8 +125,8 @@ export function readConstraint(constraint: KubeObject): ReportedFindings | null 
  * may not report them.
  */
 function keyOf({ kind, policy, binding, rule }: Omit<EngineRuleId, 'engine'>, object: AuditedObject): string {
-  const part = kind === 'ConstraintTemplate' ? binding : rule
-  return [kind, policy, part, object.kind, object.namespace, object.name].join('\n')
+  const ruleName = kind === 'ConstraintTemplate' ? binding : rule
+  return [kind, policy, ruleName, object.kind, object.namespace, object.name].join('\n')
 }
 
 /**
@@ -144,12 +144,12 @@ export function excludeAudited(
     auditedKeys.add(keyOf(finding, finding.object))
     if (finding.generatedFrom !== undefined) auditedKeys.add(keyOf(finding.generatedFrom, finding.object))
   }
-  const newest = new Map<string, AuditFinding>()
+  const newestByKey = new Map<string, AuditFinding>()
   for (const finding of reported) {
     const key = keyOf(finding, finding.object)
     if (auditedKeys.has(key)) continue
     const fullKey = `${key}\n${finding.message}`
-    if ((newest.get(fullKey)?.time ?? -1) < (finding.time ?? 0)) newest.set(fullKey, finding)
+    if ((newestByKey.get(fullKey)?.time ?? -1) < (finding.time ?? 0)) newestByKey.set(fullKey, finding)
   }
-  return [...newest.values()]
+  return [...newestByKey.values()]
 }

@@ -12,7 +12,7 @@ const defaultLimits: TallyLimits = { findings: 200_000, groups: 20_000 }
 const maxNamespaces = 12
 const maxExamples = 10
 
-interface Tally {
+interface GroupTally {
   readonly first: AuditFinding
   count: number
   readonly namespaces: Map<string, number>
@@ -22,15 +22,15 @@ interface Tally {
 /** Counts and groups findings incrementally. Totals include findings beyond the limits. */
 export class AuditTally {
   readonly #limits: TallyLimits
-  readonly #groups = new Map<string, Tally>()
+  readonly #groups = new Map<string, GroupTally>()
   readonly #findings: AuditFinding[] = []
   readonly #byEffect: Partial<Record<AuditFinding['effect'], number>> = {}
   readonly #newByEffect: Partial<Record<AuditFinding['effect'], number>> = {}
   readonly #byChange: Partial<Record<NonNullable<AuditFinding['change']>, number>> = {}
-  #objects = 0
-  #evaluations = 0
-  #count = 0
-  #ungrouped = 0
+  #objectCount = 0
+  #evaluationCount = 0
+  #findingCount = 0
+  #ungroupedCount = 0
 
   constructor(limits: TallyLimits = defaultLimits) {
     this.#limits = limits
@@ -39,27 +39,27 @@ export class AuditTally {
   /**
    * @param evaluationCount The number of object-policy pairs evaluated.
    */
-  add(findings: readonly AuditFinding[], objects: number, evaluations: number): void {
-    this.#objects += objects
-    this.#evaluations += evaluations
+  add(findings: readonly AuditFinding[], objectCount: number, evaluationCount: number): void {
+    this.#objectCount += objectCount
+    this.#evaluationCount += evaluationCount
     for (const finding of findings) {
-      this.#count++
+      this.#findingCount++
       const { effect, change } = finding
       this.#byEffect[effect] = (this.#byEffect[effect] ?? 0) + 1
       if (change === 'new') this.#newByEffect[effect] = (this.#newByEffect[effect] ?? 0) + 1
       if (change !== undefined) this.#byChange[change] = (this.#byChange[change] ?? 0) + 1
       if (this.#findings.length < this.#limits.findings) this.#findings.push(finding)
-      this.#group(finding)
+      this.#addToGroup(finding)
     }
   }
 
   get totals(): AuditTotals {
     return {
-      objects: this.#objects,
-      evaluations: this.#evaluations,
-      findings: this.#count,
-      omitted: this.#count - this.#findings.length,
-      ungrouped: this.#ungrouped,
+      objects: this.#objectCount,
+      evaluations: this.#evaluationCount,
+      findings: this.#findingCount,
+      omitted: this.#findingCount - this.#findings.length,
+      ungrouped: this.#ungroupedCount,
       byEffect: { ...this.#byEffect },
       byChange: { ...this.#byChange },
       newByEffect: { ...this.#newByEffect },
@@ -79,13 +79,13 @@ export class AuditTally {
     return { groups: sorted.slice(0, limit).map(toGroup), others: Math.max(0, sorted.length - limit) }
   }
 
-  #group(finding: AuditFinding): void {
+  #addToGroup(finding: AuditFinding): void {
     const { kind, policy, binding, rule, source, webhook, effect, message, change, object } = finding
     const key = JSON.stringify([kind, policy, binding, rule, source, webhook, effect, change, message])
     let tally = this.#groups.get(key)
     if (tally === undefined) {
       if (this.#groups.size >= this.#limits.groups) {
-        this.#ungrouped++
+        this.#ungroupedCount++
         return
       }
       tally = { first: finding, count: 0, namespaces: new Map(), examples: [] }
@@ -101,7 +101,7 @@ function rankOf({ change }: AuditFinding): number {
   return change === 'new' ? 0 : change === 'gone' ? 1 : 2
 }
 
-function toGroup({ first, count, namespaces, examples }: Tally): AuditGroup {
+function toGroup({ first, count, namespaces, examples }: GroupTally): AuditGroup {
   const { kind, policy, binding, rule, source, webhook, effect, message, change } = first
   const byCount = [...namespaces].sort(([, left], [, right]) => right - left)
   return {

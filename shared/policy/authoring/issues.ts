@@ -11,13 +11,13 @@ const closingBrackets: Readonly<Record<string, string>> = { '(': ')', '[': ']', 
 
 /** The bracket that would close the innermost open one, or an empty string. */
 function findMissingBracket(source: string): string {
-  const open: string[] = []
+  const expectedBrackets: string[] = []
   const stripped = source.replace(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\/\/.*$/gm, '')
   for (const char of stripped) {
     const closing = closingBrackets[char]
-    if (closing !== undefined) open.push(closing)
-    else if (char === open.at(-1)) open.pop()
+    if (closing !== undefined) expectedBrackets.push(closing)
+    else if (char === expectedBrackets.at(-1)) expectedBrackets.pop()
   }
-  const last = open.at(-1)
+  const last = expectedBrackets.at(-1)
   return last === undefined ? '' : `'${last}'`
 }

@@ -10,7 +10,7 @@ import {
 import type { Setting } from '#shared/admission/model/setting.ts'
 import type { Writer } from '#shared/kube/index.ts'
 import { describeSelector } from './coverage.ts'
-import type { Fact } from './types.ts'
+import type { Field } from './types.ts'
 
 export function toSelectorConditions(
   field: string,
@@ -37,15 +37,15 @@ export function describeMatchLimits(
   return limits
 }
 
-/** Creates a fact, which is a label and a value to display. Returns an empty list if the text is empty. */
-export function createFact(term: string, text: string | undefined): Fact[] {
+/** Creates a labeled value to display. Returns an empty list if the text is empty. */
+export function createField(term: string, text: string | undefined): Field[] {
   return text ? [{ term, text }] : []
 }
 
-export function createSettingFact(term: string, setting: Setting<string> | null | undefined): Fact[] {
-  return createFact(term, setting ? `${setting.value}${setting.isExplicit ? '' : ' (default)'}` : '')
+export function createSettingField(term: string, setting: Setting<string> | null | undefined): Field[] {
+  return createField(term, setting ? `${setting.value}${setting.isExplicit ? '' : ' (default)'}` : '')
 }
 
-export function createManagersFact(writers: readonly Writer[]): Fact[] {
-  return createFact('Field managers', formatNameList(writers.map(({ manager }) => manager)))
+export function createManagersField(writers: readonly Writer[]): Field[] {
+  return createField('Field managers', formatNameList(writers.map(({ manager }) => manager)))
 }

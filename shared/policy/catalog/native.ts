@@ -11,9 +11,9 @@ import type { Policy } from '#shared/admission/model/policies.ts'
 import { getListError } from '#shared/kube/index.ts'
 import { describeSelector } from './coverage.ts'
 import {
-  createFact,
-  createManagersFact,
-  createSettingFact,
+  createField,
+  createManagersField,
+  createSettingField,
   describeMatchLimits,
   toSelectorConditions,
 } from './match.ts'
@@ -51,7 +51,7 @@ function toCatalogPolicy(
   bindings: readonly BindingEntry[],
   hasAllBindings: boolean,
 ): CatalogPolicy {
-  const { id, ref, policy, problems, covers } = entry
+  const { id, ref, policy, problems, wildcardResources } = entry
   const { match, paramKind } = policy
   const writers = [...policy.writers, ...bindings.flatMap(({ binding }) => binding.writers)]
   const fallback: Outcome | null = hasAllBindings
@@ -71,16 +71,16 @@ function toCatalogPolicy(
     bindings: bindings.map(binding => toCatalogBinding(binding, entry)),
     ...(fallback && { fallback }),
     ...(policy.flavor === 'validating' && { check: getTypeCheckStatus(policy) }),
-    facts: [
-      ...createSettingFact('Failure policy', policy.failurePolicy),
-      ...createSettingFact('Match policy', match.matchPolicy),
-      ...createFact('Namespace selector', describeSelector(match.namespaceSelector)),
-      ...createFact('Object selector', describeSelector(match.objectSelector)),
-      ...createFact('Matching resources', formatNameList(covers, 12)),
-      ...createFact('Parameter', paramKind ? `${paramKind.kind} (${paramKind.apiVersion})` : ''),
-      ...createSettingFact('Reinvocation', policy.reinvocationPolicy),
-      ...createFact('API version', policy.apiVersion),
-      ...createManagersFact(policy.writers),
+    fields: [
+      ...createSettingField('Failure policy', policy.failurePolicy),
+      ...createSettingField('Match policy', match.matchPolicy),
+      ...createField('Namespace selector', describeSelector(match.namespaceSelector)),
+      ...createField('Object selector', describeSelector(match.objectSelector)),
+      ...createField('Matching resources', formatNameList(wildcardResources, 12)),
+      ...createField('Parameter', paramKind ? `${paramKind.kind} (${paramKind.apiVersion})` : ''),
+      ...createSettingField('Reinvocation', policy.reinvocationPolicy),
+      ...createField('API version', policy.apiVersion),
+      ...createManagersField(policy.writers),
     ],
     problems,
     changedAt: Math.max(0, ...writers.map(({ writtenAt }) => writtenAt)),
@@ -99,7 +99,7 @@ function toMissingPolicy(id: string, bindings: readonly BindingEntry[]): Catalog
     excludedRules: [],
     rules: [],
     bindings: bindings.map(entry => toCatalogBinding(entry, null)),
-    facts: [],
+    fields: [],
     problems: [],
     tools: [],
   }))
@@ -125,17 +125,17 @@ function toCatalogBinding(entry: BindingEntry, policyEntry: PolicyEntry | null):
       binding.flavor === 'mutating'
         ? ['Mutate']
         : validationActions.filter(action => binding.validationActions.includes(action)),
-    namespaces: reach?.namespacedKinds === false ? null : namespaces,
+    namespaces: reach?.hasNamespacedKinds === false ? null : namespaces,
     limits: policyEntry === null ? [] : describeLimits(entry, policyEntry.policy),
     ...(override && { override }),
     parameter: toParameter(entry),
     resourceRules: match?.rules ?? [],
     excludedRules: match?.excludeRules ?? [],
-    facts: [
-      ...createSettingFact('Match policy', match?.matchPolicy),
-      ...createFact('Parameter namespace', paramRef?.namespace),
-      ...createFact('If parameter not found', paramRef?.notFoundAction),
-      ...createManagersFact(binding.writers),
+    fields: [
+      ...createSettingField('Match policy', match?.matchPolicy),
+      ...createField('Parameter namespace', paramRef?.namespace),
+      ...createField('If parameter not found', paramRef?.notFoundAction),
+      ...createManagersField(binding.writers),
     ],
     problems,
   }

@@ -10,12 +10,12 @@ import {
 import type { Labels } from '#shared/kube/index.ts'
 import type { CatalogBinding, CatalogNamespace, CatalogPolicy, Outcome, PolicyAction } from './types.ts'
 
-const modes = { enforce: 'Deny', warn: 'Warn', audit: 'Audit' } as const satisfies Record<
+const actionByMode = { enforce: 'Deny', warn: 'Warn', audit: 'Audit' } as const satisfies Record<
   string,
   PolicyAction
 >
-type Mode = keyof typeof modes
-const modeNames = Object.keys(modes) as readonly Mode[]
+type Mode = keyof typeof actionByMode
+const modeNames = Object.keys(actionByMode) as readonly Mode[]
 
 const podRule: Rule = {
   operations: ['CREATE', 'UPDATE'],
@@ -33,7 +33,7 @@ const summaries = {
     'Includes baseline. Containers must also run as non-root, drop all capabilities, disallow privilege escalation, set a seccomp profile and use only safe volume types.',
 }
 
-const exemptions = 'Exemptions in the API server’s configuration cannot be read.'
+const exemptionsNote = 'Exemptions in the API server’s configuration cannot be read.'
 
 const emptyPolicy = {
   engine: 'Pod Security',
@@ -42,7 +42,7 @@ const emptyPolicy = {
   resourceRules: [podRule],
   excludedRules: [],
   rules: [],
-  facts: [],
+  fields: [],
   problems: [],
   tools: [],
 } satisfies Partial<CatalogPolicy>
@@ -59,7 +59,7 @@ export function getPodSecurityPolicies(namespaces: readonly CatalogNamespace[]):
       id: `pod-security/${name}`,
       name,
       rules: [{ path: 'level', title: `Level ${level}`, code: null, message: '', note: summaries[level] }],
-      facts: [{ term: 'Exemptions', text: exemptions }],
+      fields: [{ term: 'Exemptions', text: exemptionsNote }],
       bindings: modeNames.flatMap(mode => {
         const names = group.filter(entry => entry.mode === mode).map(entry => entry.name)
         const namespaces = [{ type: 'names', field: `${labelPrefix}${mode}`, names }] as const
@@ -112,13 +112,13 @@ function createModeBinding(mode: Mode, level: string): CatalogBinding {
     name: `${mode}=${level}`,
     role: 'Mode',
     ref: null,
-    actions: [modes[mode]],
+    actions: [actionByMode[mode]],
     namespaces: [],
     limits: [],
     parameter: null,
     resourceRules: [],
     excludedRules: [],
-    facts: [],
+    fields: [],
     problems: [],
   }
 }

@@ -34,7 +34,7 @@ export interface CatalogNamespace {
   readonly labels: Labels | null
 }
 
-export interface Fact {
+export interface Field {
   readonly term: string
   readonly text: string
 }
@@ -69,7 +69,7 @@ export interface CatalogBinding {
   /** Empty if the binding does not narrow the policy's rules. */
   readonly resourceRules: readonly Rule[]
   readonly excludedRules: readonly Rule[]
-  readonly facts: readonly Fact[]
+  readonly fields: readonly Field[]
   readonly problems: readonly EntryFinding[]
 }
 
@@ -113,7 +113,7 @@ export interface CatalogPolicy {
   readonly fallback?: Outcome
   /** The result of checking the rules, such as the API server's type check. */
   readonly check?: PolicyStatus & { readonly detail: string }
-  readonly facts: readonly Fact[]
+  readonly fields: readonly Field[]
   /** The policy's own problems, excluding those of its bindings. */
   readonly problems: readonly EntryFinding[]
   /** When the policy or a binding last changed, in milliseconds since the epoch. Older audit results do not apply. */

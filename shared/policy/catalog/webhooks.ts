@@ -25,7 +25,7 @@ export function webhookAsPolicy(entry: WebhookEntry, health?: WebhookHealth): Ca
         role: 'Configuration',
         ref,
         actions: ['Call'],
-        namespaces: reach.namespacedKinds
+        namespaces: reach.hasNamespacedKinds
           ? toSelectorConditions('namespaceSelector', webhook.namespaceSelector)
           : null,
         limits: describeMatchLimits([webhook.objectSelector], webhook.matchConditions, webhook.failurePolicy),
@@ -33,11 +33,11 @@ export function webhookAsPolicy(entry: WebhookEntry, health?: WebhookHealth): Ca
         parameter: null,
         resourceRules: [],
         excludedRules: [],
-        facts: [],
+        fields: [],
         problems: [],
       },
     ],
-    facts: [],
+    fields: [],
     problems,
     tools: [],
   }

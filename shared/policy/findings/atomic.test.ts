@@ -7,10 +7,12 @@ import { type Fields, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 import { findAtomicField } from './atomic.ts'
 import { atomicPathsByResource, atomicPodSpecPaths } from './atomicPaths.ts'
 
-const folder = join(import.meta.dirname, '../../../main/offline/simulator/schemas/openapi')
+const schemaDirectory = join(import.meta.dirname, '../../../main/offline/simulator/schemas/openapi')
 const schemas = new Map<string, Fields>(
-  readdirSync(folder).flatMap(file => {
-    const document = fieldsOf(JSON.parse(gunzipSync(readFileSync(join(folder, file))).toString('utf8')))
+  readdirSync(schemaDirectory).flatMap(file => {
+    const document = fieldsOf(
+      JSON.parse(gunzipSync(readFileSync(join(schemaDirectory, file))).toString('utf8')),
+    )
     return Object.entries(fieldsOf(fieldsOf(document.components).schemas)).map(
       ([name, schema]) => [name, fieldsOf(schema)] as const,
     )
@@ -25,10 +27,10 @@ function resolveRef(schema: Fields): Fields {
     : { ...resolveRef(fieldsOf(schemas.get(reference.split('/').at(-1) ?? ''))), ...schema }
 }
 
-function isAtomicAt(root: string, path: string): boolean {
-  let schema = resolveRef(fieldsOf(schemas.get(root)))
-  for (const step of path.split('.')) {
-    const next = resolveRef(fieldsOf(fieldsOf(schema.properties)[step]))
+function isAtomicAt(schemaName: string, path: string): boolean {
+  let schema = resolveRef(fieldsOf(schemas.get(schemaName)))
+  for (const segment of path.split('.')) {
+    const next = resolveRef(fieldsOf(fieldsOf(schema.properties)[segment]))
     schema = next
     if (next.type === 'array') {
       if (!['map', 'set'].includes(stringOf(next['x-kubernetes-list-type']))) continue
@@ -38,7 +40,7 @@ function isAtomicAt(root: string, path: string): boolean {
   return schema.type === 'array' || schema['x-kubernetes-map-type'] === 'atomic'
 }
 
-const roots: Readonly<Record<string, string>> = {
+const schemaNameByResource: Readonly<Record<string, string>> = {
   services: 'io.k8s.api.core.v1.Service',
   nodes: 'io.k8s.api.core.v1.Node',
   deployments: 'io.k8s.api.apps.v1.Deployment',
@@ -55,12 +57,12 @@ describe('atomic fields', () => {
     expect(isAtomicAt('io.k8s.api.core.v1.PodSpec', path)).toBe(true)
   })
 
-  it.each(Object.entries(roots))(
+  it.each(Object.entries(schemaNameByResource))(
     'the listed paths of %s are atomic in the OpenAPI schema',
-    (resource, root) => {
+    (resource, schemaName) => {
       const paths = atomicPathsByResource.get(resource) ?? []
       expect(paths).not.toEqual([])
-      expect(paths.filter(path => !isAtomicAt(root, path))).toEqual([])
+      expect(paths.filter(path => !isAtomicAt(schemaName, path))).toEqual([])
     },
   )
 

@@ -28,7 +28,7 @@ const atomicContainerPaths: readonly string[] = [
   'startupProbe.httpGet.httpHeaders',
 ]
 
-const under = (parent: string, paths: readonly string[]) => paths.map(path => `${parent}.${path}`)
+const prefixed = (parent: string, paths: readonly string[]) => paths.map(path => `${parent}.${path}`)
 
 /** Shared by Pod volumes and PersistentVolumes. */
 const volumeSourcePaths = [
@@ -49,7 +49,7 @@ const volumeSourcePaths = [
 
 export const atomicPodSpecPaths: readonly string[] = [
   ...['containers', 'initContainers', 'ephemeralContainers'].flatMap(list =>
-    under(list, atomicContainerPaths),
+    prefixed(list, atomicContainerPaths),
   ),
   'affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution',
   'affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution',
@@ -69,9 +69,9 @@ export const atomicPodSpecPaths: readonly string[] = [
   'tolerations',
   'topologySpreadConstraints.labelSelector',
   'topologySpreadConstraints.matchLabelKeys',
-  ...under('volumes', volumeSourcePaths),
-  ...under('volumes', ['configMap.items', 'downwardAPI.items', 'projected.sources', 'secret.items']),
-  ...under('volumes.ephemeral.volumeClaimTemplate.spec', ['accessModes', 'dataSource', 'selector']),
+  ...prefixed('volumes', volumeSourcePaths),
+  ...prefixed('volumes', ['configMap.items', 'downwardAPI.items', 'projected.sources', 'secret.items']),
+  ...prefixed('volumes.ephemeral.volumeClaimTemplate.spec', ['accessModes', 'dataSource', 'selector']),
 ]
 
 const volumeSpecPaths = [
@@ -89,7 +89,7 @@ const reviewPaths = [
   'spec.resourceAttributes.fieldSelector.requirements',
   'spec.resourceAttributes.labelSelector.requirements',
 ]
-const webhookPaths = under('webhooks', [
+const webhookPaths = prefixed('webhooks', [
   'admissionReviewVersions',
   'namespaceSelector',
   'objectSelector',
@@ -105,7 +105,7 @@ export const atomicPathsByResource: ReadonlyMap<string, readonly string[]> = new
   ['namespaces', ['spec.finalizers']],
   ['nodes', ['spec.taints']],
   ['persistentvolumeclaims', ['spec.accessModes', 'spec.dataSource', 'spec.selector']],
-  ['persistentvolumes', under('spec', volumeSpecPaths)],
+  ['persistentvolumes', prefixed('spec', volumeSpecPaths)],
   ['replicationcontrollers', ['spec.selector']],
   ['resourcequotas', ['spec.scopeSelector', 'spec.scopes']],
   ['serviceaccounts', ['imagePullSecrets', 'secrets']],
@@ -131,8 +131,8 @@ export const atomicPathsByResource: ReadonlyMap<string, readonly string[]> = new
     'horizontalpodautoscalers',
     ['spec.behavior.scaleDown.policies', 'spec.behavior.scaleUp.policies', 'spec.metrics'],
   ],
-  ['cronjobs', under('spec.jobTemplate.spec', jobPaths)],
-  ['jobs', under('spec', jobPaths)],
+  ['cronjobs', prefixed('spec.jobTemplate.spec', jobPaths)],
+  ['jobs', prefixed('spec', jobPaths)],
   [
     'ingresses',
     ['spec.defaultBackend.resource', 'spec.defaultBackend.service.port', 'spec.rules', 'spec.tls'],
@@ -148,7 +148,7 @@ export const atomicPathsByResource: ReadonlyMap<string, readonly string[]> = new
   ['csinodes', ['spec.drivers.topologyKeys']],
   ['csistoragecapacities', ['nodeTopology']],
   ['storageclasses', ['allowedTopologies', 'mountOptions']],
-  ['volumeattachments', under('spec.source.inlineVolumeSpec', volumeSpecPaths)],
+  ['volumeattachments', prefixed('spec.source.inlineVolumeSpec', volumeSpecPaths)],
   [
     'mutatingadmissionpolicies',
     ['spec.matchConstraints', 'spec.mutations', 'spec.paramKind', 'spec.variables'],

@@ -9,7 +9,7 @@ const object = {
   ref: { resource: { group: 'g', version: 'v1', resource: 'r' }, namespace: '', name: 'c' },
 }
 
-const content = {
+const configuration = {
   apiVersion: 'g/v1',
   kind: 'ValidatingWebhookConfiguration',
   metadata: { name: 'c', uid: '1', managedFields: [] },
@@ -20,8 +20,8 @@ const content = {
 } as unknown as KubeObject
 
 it('shows the changed entry and omits server fields, other entries and long values', () => {
-  const operation = setFieldOperation(content, ['webhooks', 0, 'sideEffects'], 'None')
-  const { before, after } = createFixDiff(object, content, [operation])
+  const operation = setFieldOperation(configuration, ['webhooks', 0, 'sideEffects'], 'None')
+  const { before, after } = createFixDiff(object, configuration, [operation])
   expect(operation.op).toBe('replace')
   expect(after).toBe(before.replace('Some', 'None'))
   expect(before).not.toContain('name: b')
@@ -35,9 +35,9 @@ it.each([
   ['add', ['webhooks', 7, 'name'], 'x'],
   ['add', ['missing', 'a~b/c'], 1],
 ] as const)('uses the %s operation to set %j', (op, path, value) => {
-  const operation = setFieldOperation(content, path, value)
+  const operation = setFieldOperation(configuration, path, value)
   expect(operation.op).toBe(op)
-  expect(() => createFixDiff(object, content, [operation])).not.toThrow()
+  expect(() => createFixDiff(object, configuration, [operation])).not.toThrow()
 })
 
 it('escapes ~ and / in JSON pointers', () => {
@@ -45,7 +45,7 @@ it('escapes ~ and / in JSON pointers', () => {
 })
 
 it('shows a removed entry only in `before`', () => {
-  const { before, after } = createFixDiff(object, content, [{ op: 'remove', path: '/webhooks/1' }])
+  const { before, after } = createFixDiff(object, configuration, [{ op: 'remove', path: '/webhooks/1' }])
   expect(before).toContain('name: b')
   expect(after).not.toContain('name: b')
   expect(after).toContain('name: a')
@@ -88,9 +88,9 @@ it('gives findings unique, stable keys', () => {
 
 it('sorts the most severe findings first', () => {
   const order = ['high', 'medium', 'low', 'info']
-  const ranks = getFindings('hook: {rules: []}\n---\nbinding: {policyName: x}\n---\nhook: {objectName: d}').map(
-    ({ severity }) => order.indexOf(severity),
-  )
+  const ranks = getFindings(
+    'hook: {rules: []}\n---\nbinding: {policyName: x}\n---\nhook: {objectName: d}',
+  ).map(({ severity }) => order.indexOf(severity))
   expect(ranks).toEqual(ranks.toSorted((a, b) => a - b))
 })
 

@@ -30,8 +30,8 @@ export function createFixDiff(
   )
   return {
     object,
-    before: printYaml(excerpt(before, paths)),
-    after: printYaml(excerpt(after, paths)),
+    before: printYaml(toExcerpt(before, paths)),
+    after: printYaml(toExcerpt(after, paths)),
     operations,
   }
 }
@@ -52,9 +52,9 @@ export function createObjectDiff(object: KubeObject): FixDiff {
 export const pointer = (...path: readonly (string | number)[]): string => formatPointer(path)
 
 function applyOperation(value: unknown, path: readonly string[], operation: FixOperation): unknown {
-  const [step = '', ...rest] = path
+  const [segment = '', ...rest] = path
   if (Array.isArray(value)) {
-    const index = step === '-' ? value.length : Number(step)
+    const index = segment === '-' ? value.length : Number(segment)
     if (rest.length > 0)
       return index < value.length ? value.with(index, applyOperation(value[index], rest, operation)) : value
     if (operation.op === 'add') return value.toSpliced(index, 0, operation.value)
@@ -62,32 +62,32 @@ function applyOperation(value: unknown, path: readonly string[], operation: FixO
     return value.with(index, operation.value)
   }
   const entries = new Map(Object.entries(isMapping(value) ? value : {}))
-  if (rest.length > 0) entries.set(step, applyOperation(entries.get(step), rest, operation))
-  else if (operation.op === 'remove') entries.delete(step)
-  else entries.set(step, operation.value)
+  if (rest.length > 0) entries.set(segment, applyOperation(entries.get(segment), rest, operation))
+  else if (operation.op === 'remove') entries.delete(segment)
+  else entries.set(segment, operation.value)
   return Object.fromEntries(entries)
 }
 
 /** Trims a value to the parts that are relevant to the changes at `paths`. */
-function excerpt(value: unknown, paths: readonly (readonly string[])[]): unknown {
+function toExcerpt(value: unknown, paths: readonly (readonly string[])[]): unknown {
   if (typeof value === 'string') return truncate(value, paths.length > 0)
   if (Array.isArray(value)) {
-    const touched = new Set(paths.filter(path => path.length > 1).map(path => Number(path[0])))
+    const changedIndexes = new Set(paths.filter(path => path.length > 1).map(path => Number(path[0])))
     // Show the whole list if items are added or removed.
-    const showAll = paths.length === 0 || touched.size < paths.length
-    const indexes = showAll ? value.keys() : [...touched].sort((a, b) => a - b)
+    const showAll = paths.length === 0 || changedIndexes.size < paths.length
+    const indexes = showAll ? value.keys() : [...changedIndexes].sort((a, b) => a - b)
     return [...indexes].flatMap(index =>
-      index < value.length ? [excerpt(value[index], childPaths(paths, String(index)))] : [],
+      index < value.length ? [toExcerpt(value[index], childPaths(paths, String(index)))] : [],
     )
   }
   if (!isMapping(value)) return value
   return Object.fromEntries(
-    Object.entries(value).map(([name, field]) => [name, excerpt(field, childPaths(paths, name))]),
+    Object.entries(value).map(([name, field]) => [name, toExcerpt(field, childPaths(paths, name))]),
   )
 }
 
-function childPaths(paths: readonly (readonly string[])[], step: string): readonly (readonly string[])[] {
-  return paths.filter(([first]) => first === step).map(path => path.slice(1))
+function childPaths(paths: readonly (readonly string[])[], segment: string): readonly (readonly string[])[] {
+  return paths.filter(([first]) => first === segment).map(path => path.slice(1))
 }
 
 function truncate(text: string, isChanged: boolean): string {
@@ -102,11 +102,11 @@ export function setFieldOperation(
   value: unknown,
 ): FixOperation {
   let current = content
-  for (const step of path) {
+  for (const segment of path) {
     current = Array.isArray(current)
-      ? current[Number(step)]
+      ? current[Number(segment)]
       : isMapping(current)
-        ? ownValue(current, String(step))
+        ? ownValue(current, String(segment))
         : undefined
   }
   return { op: current === undefined ? 'add' : 'replace', path: pointer(...path), value }

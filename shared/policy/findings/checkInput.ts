@@ -34,7 +34,7 @@ import {
 } from '#shared/kube/index.ts'
 import { createFixDiff, createObjectDiff } from './change.ts'
 import type { ExpressionProvider } from './expressions.ts'
-import type { Trial } from './trials.ts'
+import type { SampleRun } from './trials.ts'
 
 /** The cluster data for checks. Unreadable data produces no findings and is never reported as missing. */
 export interface FindingSources extends WebhookSnapshot, PolicySnapshot, HealthSources {
@@ -49,7 +49,7 @@ export interface FindingSources extends WebhookSnapshot, PolicySnapshot, HealthS
   readonly engines?: EngineState
   readonly expressions: ExpressionProvider
   /** The results of evaluating expressions against existing objects. */
-  readonly trials: readonly Trial[]
+  readonly sampleRuns: readonly SampleRun[]
 }
 
 /** The inventories that every check receives, and their source objects. */
@@ -93,19 +93,19 @@ export function* buildCheckInput(sources: FindingSources): Steps<CheckInput> {
     for (const object of itemsOf(result))
       objectsByKey.set(`${object.kind}/${identityOf(object).name}`, object)
   }
-  const byId = new Map(policies.policies.map(entry => [entry.id, entry]))
-  const byName = Map.groupBy(webhooks.webhooks, entry => entry.webhook.name)
-  const byPolicy = Map.groupBy(policies.bindings, entry => entry.policy)
+  const policiesById = new Map(policies.policies.map(entry => [entry.id, entry]))
+  const webhooksByName = Map.groupBy(webhooks.webhooks, entry => entry.webhook.name)
+  const bindingsByPolicy = Map.groupBy(policies.bindings, entry => entry.policy)
   return {
     sources,
     webhooks,
     policies,
     health: yield* mapSteps(webhooks.webhooks, entry =>
-      getWebhookHealth(entry, byName.get(entry.webhook.name) ?? [], sources),
+      getWebhookHealth(entry, webhooksByName.get(entry.webhook.name) ?? [], sources),
     ),
     getObject: (kind, name) => objectsByKey.get(`${kind}/${name}`) ?? null,
-    policyOf: binding => (binding.policy === null ? null : (byId.get(binding.policy) ?? null)),
-    bindingsOf: policy => byPolicy.get(policy.id) ?? [],
+    policyOf: binding => (binding.policy === null ? null : (policiesById.get(binding.policy) ?? null)),
+    bindingsOf: policy => bindingsByPolicy.get(policy.id) ?? [],
   }
 }
 

@@ -10,24 +10,24 @@ import { ExpressionCache } from './cache.ts'
 import { runChecks } from './runChecks.ts'
 
 // Manifests from public projects, stored next to the checkout. The tests are skipped without them.
-const shared = process.env.GATEHOUSE_SHARED ?? join(import.meta.dirname, '../../../../shared')
-const corpus = join(shared, 'corpus')
-const hasCorpus = existsSync(corpus)
-if (!hasCorpus) console.warn(`skipped: no corpus of manifests at ${corpus} (set GATEHOUSE_SHARED)`)
+const sharedDirectory = process.env.GATEHOUSE_SHARED ?? join(import.meta.dirname, '../../../../shared')
+const corpusDirectory = join(sharedDirectory, 'corpus')
+const hasCorpus = existsSync(corpusDirectory)
+if (!hasCorpus) console.warn(`skipped: no corpus of manifests at ${corpusDirectory} (set GATEHOUSE_SHARED)`)
 
 function loadObjects(file: string): readonly KubeObject[] {
-  return parseAllDocuments(readFileSync(join(corpus, file), 'utf8'), { uniqueKeys: false })
+  return parseAllDocuments(readFileSync(join(corpusDirectory, file), 'utf8'), { uniqueKeys: false })
     .map(document => ('toJS' in document ? (document.toJS() as KubeObject | null) : null))
     .flatMap(object => (object?.kind === 'List' ? (object.items as KubeObject[]) : [object]))
     .filter(object => typeof object === 'object' && object !== null)
 }
 
 const files = hasCorpus
-  ? readdirSync(corpus, { recursive: true, encoding: 'utf8' }).filter(file => file.endsWith('.yaml'))
+  ? readdirSync(corpusDirectory, { recursive: true, encoding: 'utf8' }).filter(file => file.endsWith('.yaml'))
   : []
 
 /** A manifest is only part of a cluster, so missing objects may exist elsewhere. */
-const partial: ObjectListState = {
+const unreadableList: ObjectListState = {
   state: 'unreadable',
   error: { kind: 'gone', reason: 'NotInDump', message: 'Not included in the snapshot.' },
 }
@@ -35,37 +35,37 @@ const expressions = new ExpressionCache()
 
 function checkFile(file: string) {
   const objects = loadObjects(file)
-  const byKind = (kind: string): ObjectListState => ({
+  const listByKind = (kind: string): ObjectListState => ({
     state: 'known',
     items: objects.filter(object => object.kind === kind),
     staleSince: null,
-    ...(partial.state === 'unreadable' ? { partial: partial.error } : {}),
+    ...(unreadableList.state === 'unreadable' ? { partial: unreadableList.error } : {}),
   })
   return runChecks({
     configurations: {
-      mutating: byKind('MutatingWebhookConfiguration'),
-      validating: byKind('ValidatingWebhookConfiguration'),
+      mutating: listByKind('MutatingWebhookConfiguration'),
+      validating: listByKind('ValidatingWebhookConfiguration'),
     },
     policies: {
-      validating: byKind('ValidatingAdmissionPolicy'),
-      mutating: byKind('MutatingAdmissionPolicy'),
+      validating: listByKind('ValidatingAdmissionPolicy'),
+      mutating: listByKind('MutatingAdmissionPolicy'),
     },
     bindings: {
-      validating: byKind('ValidatingAdmissionPolicyBinding'),
-      mutating: byKind('MutatingAdmissionPolicyBinding'),
+      validating: listByKind('ValidatingAdmissionPolicyBinding'),
+      mutating: listByKind('MutatingAdmissionPolicyBinding'),
     },
-    namespaces: partial,
+    namespaces: unreadableList,
     served: { resources: [], failedGroups: new Set(), isPartial: true },
-    services: () => partial,
-    slices: () => partial,
-    parameters: () => partial,
-    decode: () => ({ certificates: [], rejected: 0, failure: 'notPem' }),
+    services: () => unreadableList,
+    slices: () => unreadableList,
+    parameters: () => unreadableList,
+    decode: () => ({ certificates: [], invalidCount: 0, failure: 'notPem' }),
     now: Date.UTC(2026, 5, 1),
     minor: 36,
-    crds: byKind('CustomResourceDefinition'),
-    apiServices: byKind('APIService'),
+    crds: listByKind('CustomResourceDefinition'),
+    apiServices: listByKind('APIService'),
     expressions,
-    trials: [],
+    sampleRuns: [],
     serving: () => ({ state: 'unknown', reason: '' }),
   }).findings
 }
@@ -120,8 +120,8 @@ describe.skipIf(!hasCorpus)('findings for manifests from public projects', () =>
       String(apiVersion).startsWith('admissionregistration'),
     )
     const served = { resources: [], failedGroups: new Set<string>() }
-    expect(runSteps(detectEngines({ objects, served, read: () => partial })).map(({ id }) => id)).toEqual(
-      expected,
-    )
+    expect(
+      runSteps(detectEngines({ objects, served, read: () => unreadableList })).map(({ id }) => id),
+    ).toEqual(expected)
   })
 })

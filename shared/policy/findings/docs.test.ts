@@ -8,11 +8,11 @@ import { policyTexts } from '#shared/admission/findings/texts/policies.ts'
 import { reachTexts } from '#shared/admission/findings/texts/reach.ts'
 import type { CheckText } from '#shared/admission/findings/texts/text.ts'
 
-const file = join(import.meta.dirname, '../../../docs/findings.md')
+const docsPath = join(import.meta.dirname, '../../../docs/findings.md')
 const marker =
   '<!-- Generated from shared/admission/findings/texts. To update: npx vitest run -u shared/policy/findings/docs.test.ts -->'
 
-const groups: Readonly<Record<string, Readonly<Record<string, CheckText>>>> = {
+const textsByHeading: Readonly<Record<string, Readonly<Record<string, CheckText>>>> = {
   'Connectivity and certificates': connectivityTexts,
   'Availability, rules and selectors': reachTexts,
   'Policies, expressions and configuration': policyTexts,
@@ -20,15 +20,15 @@ const groups: Readonly<Record<string, Readonly<Record<string, CheckText>>>> = {
   'Access and network (only with `--include`)': optionalTexts,
 }
 
-function section([id, { title, severity, description, impact, fix }]: [string, CheckText]): string {
+function formatSection([id, { title, severity, description, impact, fix }]: [string, CheckText]): string {
   return `### ${id}\n\n**${title}** (${severity}). ${description}\n\n*Why it matters*: ${impact}\n\n*Fix*: ${fix}`
 }
 
 it('generates the check reference in docs/findings.md from the finding texts', async () => {
-  const [introduction] = readFileSync(file, 'utf8').split(marker)
-  const reference = Object.entries(groups).flatMap(([heading, texts]) => [
+  const [introduction] = readFileSync(docsPath, 'utf8').split(marker)
+  const reference = Object.entries(textsByHeading).flatMap(([heading, texts]) => [
     `## ${heading}`,
-    ...Object.entries(texts).map(section),
+    ...Object.entries(texts).map(formatSection),
   ])
-  await expect(`${introduction}${[marker, ...reference].join('\n\n')}\n`).toMatchFileSnapshot(file)
+  await expect(`${introduction}${[marker, ...reference].join('\n\n')}\n`).toMatchFileSnapshot(docsPath)
 })

@@ -14,18 +14,18 @@ export interface FindingsGap {
 }
 
 /**
- * Lists what could not be checked, so that missing findings are not mistaken for a clean result. `trials` is
+ * Lists what could not be checked, so that missing findings are not mistaken for a clean result. `sampleRuns` is
  * the progress of testing expressions against existing objects.
  */
-export function getFindingsGaps({ sources, loading, trials }: FindingsView): readonly FindingsGap[] {
+export function getFindingsGaps({ sources, pendingCount, sampleRuns }: FindingsView): readonly FindingsGap[] {
   const sourceGaps = sources.flatMap(({ kind, state, error }): readonly FindingsGap[] => {
     if (state === 'unreadable') return [{ kind, message: error?.message ?? `Could not load ${kind}.` }]
     return state === 'loading' ? [{ kind, message: `Timed out loading ${kind}.` }] : []
   })
   const timeouts = [
-    ...(loading > 0 ? [`Timed out waiting for data (pending requests: ${loading}).`] : []),
-    ...(trials.done < trials.total
-      ? [`Timed out testing the expressions of ${trials.total - trials.done} policies and webhooks.`]
+    ...(pendingCount > 0 ? [`Timed out waiting for data (pending requests: ${pendingCount}).`] : []),
+    ...(sampleRuns.done < sampleRuns.total
+      ? [`Timed out testing the expressions of ${sampleRuns.total - sampleRuns.done} policies and webhooks.`]
       : []),
   ]
   return [...sourceGaps, ...timeouts.map(message => ({ kind: '', message }))]

@@ -20,7 +20,7 @@ export interface FieldExpression {
 export interface ExpressionSet {
   readonly expressions: readonly FieldExpression[]
   /** Fields that were skipped because their expression is too long. */
-  readonly tooLong: readonly string[]
+  readonly skippedFields: readonly string[]
 }
 
 export interface RunnableExpression extends FieldExpression {
@@ -59,27 +59,27 @@ export interface ExpressionTexts {
 
 export function compile(texts: readonly ExpressionText[], compiler: PolicyCompiler): CompiledExpressions {
   const expressions: RunnableExpression[] = []
-  const tooLong: string[] = []
+  const skippedFields: string[] = []
   for (const { role, field, source, name } of texts) {
     if (source.length > maxExpressionLength) {
-      tooLong.push(field)
+      skippedFields.push(field)
       continue
     }
     const compiled = name === undefined ? compiler.compile(role, source) : compiler.addVariable(name, source)
     const constant = evaluateConstant(role, compiled)
     expressions.push({ role, field, compiled, ...(constant === undefined ? {} : { constant }) })
   }
-  return { expressions, variables: compiler.variables, tooLong }
+  return { expressions, variables: compiler.variables, skippedFields }
 }
 
 /** Removes the executable parts, which cannot be sent to another thread. */
-export function toSerializable({ expressions, tooLong }: CompiledExpressions): ExpressionSet {
+export function toSerializable({ expressions, skippedFields }: CompiledExpressions): ExpressionSet {
   return {
     expressions: expressions.map(item => {
       const { source, issues, message, expr } = item.compiled
       return { ...item, compiled: { source, issues, message, ...(expr === undefined ? {} : { expr }) } }
     }),
-    tooLong,
+    skippedFields,
   }
 }
 
@@ -136,7 +136,7 @@ export function* walkExpr(expr: Expr | undefined): Generator<Expr> {
   }
 }
 
-const roots: ReadonlySet<string> = new Set([
+const rootVariables: ReadonlySet<string> = new Set([
   'object',
   'oldObject',
   'request',
@@ -150,7 +150,8 @@ const roots: ReadonlySet<string> = new Set([
 /** Returns the built-in variables that an expression references. */
 export function findRootVariables(expr: Expr | undefined): ReadonlySet<string> {
   const names = new Set<string>()
-  for (const node of walkExpr(expr)) if (node.kind === 'ident' && roots.has(node.name)) names.add(node.name)
+  for (const node of walkExpr(expr))
+    if (node.kind === 'ident' && rootVariables.has(node.name)) names.add(node.name)
   return names
 }
 

@@ -22,8 +22,8 @@ export function addNamespaceExclusions(
     const merged = [...new Set([...values, ...namespaces])]
     return [{ op: 'replace', path: pointer(...path, 'matchExpressions', index, 'values'), value: merged }]
   }
-  const excluded = { key: nameLabel, operator: 'NotIn', values: [...namespaces] }
-  const value = { ...selector, matchExpressions: [...expressions, excluded] }
+  const exclusion = { key: nameLabel, operator: 'NotIn', values: [...namespaces] }
+  const value = { ...selector, matchExpressions: [...expressions, exclusion] }
   return [setFieldOperation(content, path, value)]
 }
 

@@ -21,8 +21,8 @@ export function getNamespaceLabels(sources: FindingSources, name: string): Label
 export function isCalled(sources: FindingSources, webhook: Webhook, probe: Probe): boolean {
   const { group, version, resource } = probe.resource
   const namespaced = probe.namespace !== ''
-  const shape = { operation: probe.operation, group, version, resource, subresource: '', namespaced }
-  if (!webhookMatches(webhook, shape)) return false
+  const request = { operation: probe.operation, group, version, resource, subresource: '', namespaced }
+  if (!webhookMatches(webhook, request)) return false
   if (!isEmptySelector(webhook.objectSelector) && selectorMatches(webhook.objectSelector, {}) !== true)
     return false
   if (namespaced) {

@@ -5,7 +5,7 @@ import type { Probe } from './probedRequest.ts'
 
 /** Whether all match conditions are true for a probe. Errors and authorizer checks count as false. */
 export function matchesConditions(compiled: CompiledExpressions, probe: Probe): boolean {
-  if (compiled.tooLong.length > 0) return false
+  if (compiled.skippedFields.length > 0) return false
   const { group, version, kind } = probe.kind
   const object = {
     apiVersion: group === '' ? version : `${group}/${version}`,

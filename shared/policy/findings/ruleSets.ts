@@ -3,13 +3,13 @@ import { exactOrWildcard, type Rule } from '#shared/admission/model/rules.ts'
 /** Whether `rule` matches every request that `other` matches. Versions are compared literally. */
 export function covers(rule: Rule, other: Rule): boolean {
   return (
-    every(
+    everyNonEmpty(
       other.operations,
       item => exactOrWildcard(rule.operations, item) || (item === '*' && hasAllOperations(rule.operations)),
     ) &&
-    every(other.apiGroups, item => exactOrWildcard(rule.apiGroups, item)) &&
-    every(other.apiVersions, item => exactOrWildcard(rule.apiVersions, item)) &&
-    every(other.resources, item => rule.resources.some(pattern => coversPattern(pattern, item))) &&
+    everyNonEmpty(other.apiGroups, item => exactOrWildcard(rule.apiGroups, item)) &&
+    everyNonEmpty(other.apiVersions, item => exactOrWildcard(rule.apiVersions, item)) &&
+    everyNonEmpty(other.resources, item => rule.resources.some(pattern => coversPattern(pattern, item))) &&
     (rule.scope === '*' || rule.scope === other.scope) &&
     (rule.resourceNames.length === 0 ||
       (other.resourceNames.length > 0 &&
@@ -30,7 +30,7 @@ export function rulesOverlap(a: Rule, b: Rule): boolean {
   )
 }
 
-function every(list: readonly string[], predicate: (value: string) => boolean): boolean {
+function everyNonEmpty(list: readonly string[], predicate: (value: string) => boolean): boolean {
   return list.length > 0 && list.every(predicate)
 }
 

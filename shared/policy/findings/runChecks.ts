@@ -22,7 +22,7 @@ import { checkObservedCalls } from './checks/measured.ts'
 import { checkMutations } from './checks/mutations.ts'
 import { checkParameters } from './checks/parameters.ts'
 import { checkRules } from './checks/rules.ts'
-import { checkTrials } from './checks/trials.ts'
+import { checkSampleRuns } from './checks/trials.ts'
 import { checkApiVersions } from './checks/versions.ts'
 
 const checks: readonly Check[] = [
@@ -37,7 +37,7 @@ const checks: readonly Check[] = [
   checkBypasses,
   checkParameters,
   checkExpressionsStatically,
-  checkTrials,
+  checkSampleRuns,
   checkMutations,
   checkDeclarations,
 ]

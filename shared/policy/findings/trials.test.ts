@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
 import { readPolicy } from '#shared/admission/model/policies.ts'
-import { served } from '#test/support/admission/cluster.ts'
+import { servedApis } from '#test/support/admission/cluster.ts'
 import { parseObjects } from '#test/support/findings/builders.ts'
 import { ExpressionCache } from './cache.ts'
-import { ExpressionTrial } from './trials.ts'
+import { SampleEvaluator } from './trials.ts'
 
-const configMaps = served.resources.find(({ resource }) => resource === 'configmaps')
-if (configMaps === undefined) throw new Error('The test cluster does not serve ConfigMaps')
+const configMapResource = servedApis.resources.find(({ resource }) => resource === 'configmaps')
+if (configMapResource === undefined) throw new Error('The test cluster does not serve ConfigMaps')
 
-function runTrial(spec: string, objects: readonly object[], isCanceled = false) {
+function evaluateSamples(spec: string, objects: readonly object[], isCanceled = false) {
   const [object] = parseObjects(`policy: ${spec}`)
   if (object === undefined) throw new Error('Could not parse the test policy')
   const policy = readPolicy(object)
@@ -18,7 +18,7 @@ function runTrial(spec: string, objects: readonly object[], isCanceled = false) 
     field,
   })
   const compiled = new ExpressionCache().compilePolicy(policy, 36)
-  const trial = new ExpressionTrial({ getFieldRef, compiled, matchers: [policy.match], params: null })
+  const sampleRun = new SampleEvaluator({ getFieldRef, compiled, matchers: [policy.match], params: null })
   for (const overrides of objects) {
     const configMap = {
       apiVersion: 'v1',
@@ -26,37 +26,40 @@ function runTrial(spec: string, objects: readonly object[], isCanceled = false) 
       metadata: { name: 'x', namespace: 'shop', labels: {} },
       ...overrides,
     }
-    trial.add({ object: configMap as never, info: configMaps as never, namespace: null }, () => isCanceled)
+    sampleRun.add(
+      { object: configMap as never, info: configMapResource as never, namespace: null },
+      () => isCanceled,
+    )
   }
-  return trial.results.map(({ expression, evaluated, failed, example, operation }) => [
+  return sampleRun.results.map(({ expression, evaluatedCount, failedCount, example, operation }) => [
     expression.field,
-    evaluated,
-    failed,
+    evaluatedCount,
+    failedCount,
     example?.message ?? '',
     operation,
   ])
 }
 
-const validations = (text: string) => `{validations: [{expression: '${text}'}]}`
+const specWithValidation = (text: string) => `{validations: [{expression: '${text}'}]}`
 const field = 'spec.validations[0].expression'
 
 it.each([
   [
     'does not count a false result as a failure',
-    validations('object.data.a == "1"'),
+    specWithValidation('object.data.a == "1"'),
     [{ data: { a: '2' } }],
     [[field, 1, 0, '', 'UPDATE']],
   ],
   [
     'counts an error as a failure, with the API server’s message',
-    validations('object.data.a == "1"'),
+    specWithValidation('object.data.a == "1"'),
     [{ data: {} }, { data: { a: '1' } }],
     [[field, 2, 1, 'expression \'object.data.a == "1"\' resulted in error: no such key: a', 'UPDATE']],
   ],
-  ['skips expressions that do not compile', validations('object.data.a'), [{ data: {} }], []],
+  ['skips expressions that do not compile', specWithValidation('object.data.a'), [{ data: {} }], []],
   [
     'skips expressions that use the authorizer',
-    validations('authorizer.path("/x").check("get").allowed()'),
+    specWithValidation('authorizer.path("/x").check("get").allowed()'),
     [{}],
     [],
   ],
@@ -84,15 +87,15 @@ it.each([
     [{}],
     [[field, 1, 0, '', 'DELETE']],
   ],
-])('%s', (_rule, spec, objects, expected) => {
-  expect(runTrial(spec, objects)).toEqual(expected)
+])('%s', (_title, spec, objects, expected) => {
+  expect(evaluateSamples(spec, objects)).toEqual(expected)
 })
 
 it('skips objects whose namespace is needed but unknown', () => {
-  const spec = validations('namespaceObject.metadata.name == "shop"')
-  expect(runTrial(spec, [{}])).toEqual([])
+  const spec = specWithValidation('namespaceObject.metadata.name == "shop"')
+  expect(evaluateSamples(spec, [{}])).toEqual([])
 })
 
 it('does not count canceled evaluations', () => {
-  expect(runTrial(validations('object.data.a == "1"'), [{}], true)).toEqual([])
+  expect(evaluateSamples(specWithValidation('object.data.a == "1"'), [{}], true)).toEqual([])
 })

@@ -12,20 +12,20 @@ import {
 } from './expressions.ts'
 
 /** The result of evaluating one expression against existing objects. */
-export interface Trial {
+export interface SampleRun {
   /** The policy or webhook, with the field of the expression. */
   readonly expression: FindingObject
-  readonly evaluated: number
-  readonly failed: number
+  readonly evaluatedCount: number
+  readonly failedCount: number
   /** The first object for which evaluation failed, and the error. */
   readonly example: { readonly object: FindingObject; readonly message: string } | null
   readonly highestCost: number
-  readonly costliest: FindingObject | null
+  readonly costliestObject: FindingObject | null
   /** The simulated operation, such as `UPDATE`. */
   readonly operation: string
 }
 
-export interface TrialSubject {
+export interface ExpressionOwner {
   /** Returns a reference to a field of the policy or webhook. */
   readonly getFieldRef: (field: string) => FindingObject
   readonly compiled: CompiledExpressions
@@ -39,7 +39,7 @@ export interface TrialSubject {
   readonly params: unknown
 }
 
-export interface TrialObject {
+export interface SampleObject {
   readonly object: KubeObject
   readonly info: ResourceInfo
   /** Null if the object is cluster-scoped or its namespace is unknown. */
@@ -47,11 +47,11 @@ export interface TrialObject {
 }
 
 interface Tally {
-  evaluated: number
-  failed: number
-  example: Trial['example']
+  evaluatedCount: number
+  failedCount: number
+  example: SampleRun['example']
   highestCost: number
-  costliest: FindingObject | null
+  costliestObject: FindingObject | null
 }
 
 // In order of preference. An existing object is most likely to be updated.
@@ -61,14 +61,14 @@ const operationOrder = ['UPDATE', 'CREATE', 'DELETE'] as const
  * Evaluates a policy's or webhook's expressions against objects, as if each were resubmitted unchanged.
  * Expressions that need the authorizer are skipped.
  */
-export class ExpressionTrial {
-  readonly #subject: TrialSubject
+export class SampleEvaluator {
+  readonly #subject: ExpressionOwner
   readonly #tallies = new Map<RunnableExpression, Tally>()
   readonly #readsNamespace: boolean
   #operation = ''
-  #skipped = 0
+  #skippedCount = 0
 
-  constructor(subject: TrialSubject) {
+  constructor(subject: ExpressionOwner) {
     this.#subject = subject
     this.#readsNamespace = subject.compiled.expressions.some(({ compiled }) =>
       findRootVariables(compiled.expr).has('namespaceObject'),
@@ -76,16 +76,16 @@ export class ExpressionTrial {
   }
 
   /** The number of objects skipped because an expression reads their namespace, which is unknown. */
-  get skipped(): number {
-    return this.#skipped
+  get skippedCount(): number {
+    return this.#skippedCount
   }
 
   /** Ignores objects that do not match. */
-  add(target: TrialObject, isCancelled: () => boolean = () => false): void {
+  add(target: SampleObject, isCancelled: () => boolean = () => false): void {
     const operation = this.#selectOperation(target)
     if (operation === null) return
     if (this.#readsNamespace && target.info.namespaced && target.namespace === null) {
-      this.#skipped += 1
+      this.#skippedCount += 1
       return
     }
     this.#operation = operation
@@ -117,7 +117,7 @@ export class ExpressionTrial {
       if (expression.role === 'validation') this.#evaluate(expression, validationGroup, target, isCancelled)
   }
 
-  get results(): readonly Trial[] {
+  get results(): readonly SampleRun[] {
     return [...this.#tallies].map(([{ field }, tally]) => ({
       expression: this.#subject.getFieldRef(field),
       ...tally,
@@ -125,16 +125,16 @@ export class ExpressionTrial {
     }))
   }
 
-  #selectOperation({ object, info, namespace }: TrialObject): 'UPDATE' | 'CREATE' | 'DELETE' | null {
+  #selectOperation({ object, info, namespace }: SampleObject): 'UPDATE' | 'CREATE' | 'DELETE' | null {
     const { labels } = identityOf(object)
     const namespaceLabels = namespace === null ? null : identityOf(namespace).labels
     const matchedOperation = operationOrder.find(operation =>
       this.#subject.matchers.every(({ rules, excludeRules = [] }) => {
         const { group, version, resource, namespaced } = info
-        const shape = { operation, group, version, resource, subresource: '', namespaced }
-        const anyVersion = { ...shape, version: '' }
+        const request = { operation, group, version, resource, subresource: '', namespaced }
+        const anyVersion = { ...request, version: '' }
         if (excludeRules.some(rule => ruleMatches(rule, anyVersion))) return false
-        return rules.length === 0 || rules.some(rule => ruleMatches(rule, shape))
+        return rules.length === 0 || rules.some(rule => ruleMatches(rule, request))
       }),
     )
     if (matchedOperation === undefined) return null
@@ -149,7 +149,7 @@ export class ExpressionTrial {
   #evaluate(
     expression: RunnableExpression,
     group: EvaluationGroup,
-    { object, info }: TrialObject,
+    { object, info }: SampleObject,
     isCancelled: () => boolean,
   ): unknown {
     const outcome = group.evaluate(expression.compiled)
@@ -158,17 +158,23 @@ export class ExpressionTrial {
     // A canceled evaluation is inconclusive.
     if (isCancelled()) return null
     const existing = this.#tallies.get(expression)
-    const tally = existing ?? { evaluated: 0, failed: 0, example: null, highestCost: 0, costliest: null }
+    const tally = existing ?? {
+      evaluatedCount: 0,
+      failedCount: 0,
+      example: null,
+      highestCost: 0,
+      costliestObject: null,
+    }
     if (existing === undefined) this.#tallies.set(expression, tally)
-    tally.evaluated += 1
+    tally.evaluatedCount += 1
     const cost = outcome.kind === 'outOfBudget' ? perExpressionLimit : outcome.cost
     const objectRef = toFindingObject(object, info)
     if (cost > tally.highestCost) {
       tally.highestCost = cost
-      tally.costliest = objectRef
+      tally.costliestObject = objectRef
     }
     if (outcome.kind === 'value') return outcome.value
-    tally.failed += 1
+    tally.failedCount += 1
     tally.example ??= { object: objectRef, message: outcome.message.slice(0, 600) }
     return null
   }
@@ -183,7 +189,7 @@ function toFindingObject(
 }
 
 function createRequest(
-  { object, info }: TrialObject,
+  { object, info }: SampleObject,
   operation: RequestAttributes['operation'],
 ): RequestAttributes {
   const { group, version, resource, kind } = info

@@ -20,9 +20,9 @@ export interface FindingsView {
   /** The notes about Kyverno and Gatekeeper objects that could not be read. */
   readonly engineGaps?: readonly string[]
   /** The number of pending requests. Data that is still loading produces no findings. */
-  readonly loading: number
+  readonly pendingCount: number
   /** Progress of evaluating expressions against existing objects. */
-  readonly trials: { readonly done: number; readonly total: number }
+  readonly sampleRuns: { readonly done: number; readonly total: number }
   readonly engines: readonly Engine[]
   /** Webhook health, as in `admission.webhooks`. */
   readonly webhooks: readonly WebhookHealth[]

@@ -13,9 +13,9 @@ import {
   childrenOf,
   type Expr,
   explain,
+  formatRuntimeType,
   getSourcePosition,
-  type Observed,
-  typeText,
+  type NodeObservation,
 } from '#shared/cel/index.ts'
 import {
   type AdmissionInput,
@@ -153,10 +153,10 @@ export function evaluatePolicy(
 
 function collectSources<Field extends string>(
   items: readonly Readonly<Record<Field, string>>[],
-  list: string,
+  listName: string,
   field: Field,
 ): readonly { readonly field: string; readonly source: string }[] {
-  return items.map((item, index) => ({ field: `spec.${list}[${index}].${field}`, source: item[field] }))
+  return items.map((item, index) => ({ field: `spec.${listName}[${index}].${field}`, source: item[field] }))
 }
 
 /** Expressions that share a cost budget. */
@@ -190,13 +190,13 @@ function createInput(
   params: AdmissionInput['params'],
 ): AdmissionInput {
   const isNamespace = request.kind.group === '' && request.kind.kind === 'Namespace'
-  const found = request.namespace === '' || isNamespace ? null : findNamespace(request.namespace, cluster)
+  const lookup = request.namespace === '' || isNamespace ? null : findNamespace(request.namespace, cluster)
   return {
     object: request.object,
     oldObject: request.oldObject,
     params,
     request: toRequestAttributes(request, request),
-    namespaceObject: found?.type === 'found' ? found.namespace : null,
+    namespaceObject: lookup?.type === 'found' ? lookup.namespace : null,
     authorize: cluster.authorize,
   }
 }
@@ -246,7 +246,7 @@ function evaluateCompiled(field: string, compiled: Compiled, group: Group): Eval
   return {
     field,
     source,
-    type: typeText(compiled.type),
+    type: formatRuntimeType(compiled.type),
     result: toResult(outcome, formatter),
     cost: outcome.kind === 'value' || outcome.kind === 'error' ? outcome.cost : 0,
     explanation:
@@ -258,7 +258,7 @@ function evaluateCompiled(field: string, compiled: Compiled, group: Group): Eval
   }
 }
 
-const noTrace: ReadonlyMap<number, Observed> = new Map()
+const noTrace: ReadonlyMap<number, NodeObservation> = new Map()
 
 function toResult(outcome: Outcome, formatter: ValueFormatter): EvaluatedExpression['result'] {
   switch (outcome.kind) {
@@ -288,7 +288,7 @@ const maxParts = 500
 
 function collectParts(
   root: Expr,
-  trace: ReadonlyMap<number, Observed>,
+  trace: ReadonlyMap<number, NodeObservation>,
   formatter: ValueFormatter,
 ): readonly EvaluatedPart[] {
   const parts = new Map<string, EvaluatedPart>()

@@ -75,7 +75,7 @@ export function checkExpressions(
   const warnings = new Map<string, ExpressionIssue>()
   for (const { kind, schema } of kinds.length === 0 ? [{ kind: '', schema: null }] : kinds) {
     const objectTypes = schema === null ? null : getSchemaTypes(schema)
-    const typed = {
+    const schemaTypes = {
       provider: createTypeProvider(
         new Map([...(objectTypes?.structs ?? []), ...(paramTypes?.structs ?? [])]),
         true,
@@ -83,7 +83,7 @@ export function checkExpressions(
       ...(objectTypes === null ? {} : { object: objectTypes.type }),
       ...(paramTypes === null ? {} : { params: paramTypes.type }),
     }
-    for (const issue of findIssues(texts, new PolicyCompiler({ ...options, typed }))) {
+    for (const issue of findIssues(texts, new PolicyCompiler({ ...options, schemaTypes }))) {
       // The type checker does not declare authorizer.requestResource, although it exists at run time.
       const source = texts.find(({ field }) => field === issue.field)?.source ?? ''
       if (failedFields.has(issue.field) || source.startsWith('.requestResource', issue.offset)) continue
@@ -107,11 +107,14 @@ function findIssues(texts: readonly ExpressionText[], compiler: PolicyCompiler):
 
 const typeCache = new WeakMap<SchemaSet, ReturnType<typeof declareSchema>>()
 
-function getSchemaTypes(set: SchemaSet): ReturnType<typeof declareSchema> {
-  if (!typeCache.has(set)) {
+function getSchemaTypes(schemaSet: SchemaSet): ReturnType<typeof declareSchema> {
+  if (!typeCache.has(schemaSet)) {
     const resolve = (reference: string): unknown =>
-      ownValue(set.schemas, reference.slice(reference.lastIndexOf('/') + 1))
-    typeCache.set(set, declareSchema(readSchema(resolve(set.root), resolve), set.root, true))
+      ownValue(schemaSet.schemas, reference.slice(reference.lastIndexOf('/') + 1))
+    typeCache.set(
+      schemaSet,
+      declareSchema(readSchema(resolve(schemaSet.root), resolve), schemaSet.root, true),
+    )
   }
-  return typeCache.get(set) ?? null
+  return typeCache.get(schemaSet) ?? null
 }

@@ -59,24 +59,26 @@ function readTest(test: Node, source: SuiteSource): Suite {
   if (state.policies.length === 0) throw test.get('template').error('must name a ConstraintTemplate')
   if (state.policies.every(({ checks }) => checks.length === 0))
     throw test.get('constraint').error('must name a constraint of the template’s kind')
-  const cases = test
+  const caseNodes = test
     .get('cases')
     .requiredItems()
     .filter(caseNode => caseNode.get('skip').value !== true)
-  const parsed = cases.map(caseNode => readCase(caseNode, policies, source))
-  const matchesAny = once(() =>
-    parsed.some(({ evaluate }) => evaluate(() => undefined).some(({ outcome }) => outcome !== 'notMatched')),
+  const parsedCases = caseNodes.map(caseNode => readCase(caseNode, policies, source))
+  const matchesAnyCase = once(() =>
+    parsedCases.some(({ evaluate }) =>
+      evaluate(() => undefined).some(({ outcome }) => outcome !== 'notMatched'),
+    ),
   )
   return {
     validations: getEngineValidations(state),
-    cases: parsed.map(({ node, assertions, evaluate }) => ({
+    cases: parsedCases.map(({ node, assertions, evaluate }) => ({
       name: `${name}/${node.get('name').text()}`,
       path: node.path,
       run: rego => {
         const results = evaluate(rego)
         return {
-          ...checkAssertions(assertions, results, matchesAny),
-          failed: getFailedValidations(results),
+          ...checkAssertions(assertions, results, matchesAnyCase),
+          failedValidations: getFailedValidations(results),
           queries: queriesOf(results),
         }
       },

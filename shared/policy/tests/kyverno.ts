@@ -184,7 +184,7 @@ function readResult(entry: Node, suite: SuiteContext): readonly TestCase[] {
       // Like Kyverno, use the first of several resources with the same name.
       const results = [
         ...Map.groupBy(matches, item => `${item.kind}/${qualifiedName(item)}`).values(),
-      ].flatMap(([first]) => (first === undefined ? [] : [check(expectation, first, suite)]))
+      ].flatMap(([first]) => (first === undefined ? [] : [checkExpectation(expectation, first, suite)]))
       const worst = ['failed', 'undetermined', 'passed'].flatMap(outcome =>
         results.filter(item => item.outcome === outcome),
       )[0]
@@ -209,7 +209,7 @@ function resolveOperation({ values }: SuiteContext, policy: EnginePolicy, resour
   return operations.find(item => item === configured) ?? 'CREATE'
 }
 
-function check(expected: Expectation, resource: KubeObject, suite: SuiteContext): CaseResult {
+function checkExpectation(expected: Expectation, resource: KubeObject, suite: SuiteContext): CaseResult {
   const isExpectedPolicy = (namespace: string, name: string): boolean =>
     [name, `${namespace || 'default'}/${name}`].includes(expected.policy)
   const policy = suite.state.policies.find(({ ref }) => isExpectedPolicy(ref.namespace, ref.name))
@@ -238,15 +238,15 @@ function check(expected: Expectation, resource: KubeObject, suite: SuiteContext)
     return expected.result === 'skip'
       ? passed
       : failed(`Expected ${expected.result}, but the rule does not match: ${first.reason}`)
-  const verdicts = matched.map(result => compare(expected, result, resource))
+  const verdicts = matched.map(result => compareResult(expected, result, resource))
   const verdict =
     verdicts.find(({ outcome }) => outcome === 'failed') ??
     verdicts.find(({ outcome }) => outcome !== 'passed') ??
     passed
-  return { ...verdict, failed: getFailedValidations(matched) }
+  return { ...verdict, failedValidations: getFailedValidations(matched) }
 }
 
-function compare(expected: Expectation, result: EngineResult, resource: KubeObject): CaseResult {
+function compareResult(expected: Expectation, result: EngineResult, resource: KubeObject): CaseResult {
   if (result.outcome === 'notEvaluated') return undetermined(result.reason)
   const isUnscored =
     textAt(result.policy.object, 'metadata', 'annotations', 'policies.kyverno.io/scored') === 'false'

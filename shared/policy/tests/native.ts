@@ -113,11 +113,11 @@ function readCase(test: Node, suite: SuiteContext): TestCase {
   test.allowKeys('name', 'operation', 'object', 'oldObject', 'user', 'assumeWebhooks', 'expect')
   const { source, state, compiled } = suite
   const object = loadObject(test.get('object'), source)
-  const old = test.get('oldObject').isSet ? loadObject(test.get('oldObject'), source) : undefined
+  const oldObject = test.get('oldObject').isSet ? loadObject(test.get('oldObject'), source) : undefined
   const operation = test
     .get('operation')
-    .choice(['CREATE', 'UPDATE', 'DELETE'], old === undefined ? 'CREATE' : 'UPDATE')
-  if ((operation === 'UPDATE') !== (old !== undefined))
+    .choice(['CREATE', 'UPDATE', 'DELETE'], oldObject === undefined ? 'CREATE' : 'UPDATE')
+  if ((operation === 'UPDATE') !== (oldObject !== undefined))
     throw test.get('oldObject').error('must be set for UPDATE, and only then')
   const userNode = test.get('user').allowKeys('username', 'groups')
   const user = userNode.isSet
@@ -132,19 +132,19 @@ function readCase(test: Node, suite: SuiteContext): TestCase {
     name: test.get('name').required().text(),
     path: test.path,
     run: rego => {
-      const base = createTestCluster(source, suite.objects, [object])
-      const applyNamespace = base.resourceOf(object).namespaced
+      const baseCluster = createTestCluster(source, suite.objects, [object])
+      const applyNamespace = baseCluster.resourceOf(object).namespaced
         ? withDefaultNamespace
         : (item: KubeObject) => item
-      const baseRequest = createTestRequest(base, applyNamespace(object), {
+      const baseRequest = createTestRequest(baseCluster, applyNamespace(object), {
         operation,
         user,
-        oldObject: old && applyNamespace(old),
+        oldObject: oldObject && applyNamespace(oldObject),
       })
       const request: TraceRequest =
         object.kind === 'Namespace' ? { ...baseRequest, namespace: identityOf(object).name } : baseRequest
       const cluster: ClusterState = {
-        ...base,
+        ...baseCluster,
         webhookResponse: ({ configuration }) =>
           assumeWebhooksAllow && !isStubWebhook(configuration) ? { type: 'answered', allowed: true } : null,
       }
@@ -152,7 +152,7 @@ function readCase(test: Node, suite: SuiteContext): TestCase {
       const engines = { offline: state, rego: collectPendingQueries(rego, queries) }
       const trace = traceRequest(request, cluster, { compiled, engines, authorize: () => undefined })
       const steps = withChildren(trace.steps)
-      const failing = suite.validations.filter(({ kind, policy, field }) =>
+      const failedValidations = suite.validations.filter(({ kind, policy, field }) =>
         steps.some(
           step =>
             step.kind === kind &&
@@ -160,7 +160,7 @@ function readCase(test: Node, suite: SuiteContext): TestCase {
             step.expressions?.some(item => item.field === field && isFalse(item)),
         ),
       )
-      return { ...checkExpectation(expectation, trace, suite.hasPolicies), failed: failing, queries }
+      return { ...checkExpectation(expectation, trace, suite.hasPolicies), failedValidations, queries }
     },
   }
 }
@@ -194,10 +194,10 @@ function checkExpectation(expected: Expectation, trace: Trace, hasPolicies: bool
     .find(({ outcome }) => outcome === 'unknown')?.reason
   if (verdict === 'unknown' || verdict === 'incomplete') {
     const step = steps.find(({ outcome }) => outcome === 'unknown' || outcome === 'called')
-    const webhook =
+    const webhookReason =
       step?.webhook && `The response of webhook ${step.webhook} is unknown. Set assumeWebhooks: allow.`
     return undetermined(
-      unknownReason ?? webhook ?? step?.reason ?? trace.gaps[0]?.message ?? 'The verdict is unknown.',
+      unknownReason ?? webhookReason ?? step?.reason ?? trace.gaps[0]?.message ?? 'The verdict is unknown.',
     )
   }
   const participants = getParticipants(trace)
@@ -222,10 +222,10 @@ function checkExpectation(expected: Expectation, trace: Trace, hasPolicies: bool
     return failed(
       `Expected a message containing ${JSON.stringify(expected.message)}, but got: ${status?.message ?? 'none'}`,
     )
-  const missing = expected.warnings?.find(text => !warnings.some(warning => warning.includes(text)))
-  if (missing !== undefined)
+  const missingWarning = expected.warnings?.find(text => !warnings.some(warning => warning.includes(text)))
+  if (missingWarning !== undefined)
     return failed(
-      `Expected a warning containing ${JSON.stringify(missing)}, but got: ${warnings.join('; ') || 'none'}`,
+      `Expected a warning containing ${JSON.stringify(missingWarning)}, but got: ${warnings.join('; ') || 'none'}`,
     )
   if (expected.warnings?.length === 0 && warnings.length > 0)
     return failed(`Expected no warnings, but got: ${warnings.join('; ')}`)

@@ -30,11 +30,11 @@ function sanitize(object: Fields): Fields {
     metadata.annotations === undefined ? undefined : omit(metadata.annotations, [lastApplied])
   const secretKeys =
     object.kind === 'Secret' ? ['data', 'stringData'].filter(key => object[key] !== undefined) : []
-  const emptied = secretKeys.map(key => [
+  const redactedEntries = secretKeys.map(key => [
     key,
     Object.fromEntries(Object.keys(fieldsOf(object[key])).map(name => [name, ''])),
   ])
-  return { ...object, ...Object.fromEntries(emptied), metadata: { ...metadata, annotations } }
+  return { ...object, ...Object.fromEntries(redactedEntries), metadata: { ...metadata, annotations } }
 }
 
 /** The text of a self-contained PolicyTest. Null for a request that the format cannot express. */
@@ -52,6 +52,13 @@ export function writePolicyTest({ request, objects, verdict, policy, message }: 
     expect: { verdict, policy, message, matched: policy === undefined ? 'any' : undefined },
   }
   // Drop the cluster-specific `status`, except for a ResourceQuota, whose usage affects admission.
-  const stored = objects.map(item => sanitize(item.kind === 'ResourceQuota' ? item : omit(item, ['status'])))
-  return printYaml({ apiVersion: nativeApiVersion, kind: 'PolicyTest', objects: stored, tests: [test] })
+  const clusterObjects = objects.map(item =>
+    sanitize(item.kind === 'ResourceQuota' ? item : omit(item, ['status'])),
+  )
+  return printYaml({
+    apiVersion: nativeApiVersion,
+    kind: 'PolicyTest',
+    objects: clusterObjects,
+    tests: [test],
+  })
 }

@@ -42,7 +42,7 @@ export interface CaseResult {
   /** Why the case did not pass, or an optional note if it did. */
   readonly message: string
   /** The validations that the request failed. */
-  readonly failed?: readonly Validation[]
+  readonly failedValidations?: readonly Validation[]
   /** Rego queries that must be evaluated before the outcome is known. */
   readonly queries?: readonly RegoQuery[]
 }
@@ -152,8 +152,8 @@ export class Node {
   }
 
   asObject(object: unknown, subject = 'is an object that'): KubeObject {
-    const missing = ['apiVersion', 'kind'].find(key => textAt(object, key) === '')
-    if (missing !== undefined) throw this.error(`${subject} has no ${missing}`)
+    const missingKey = ['apiVersion', 'kind'].find(key => textAt(object, key) === '')
+    if (missingKey !== undefined) throw this.error(`${subject} has no ${missingKey}`)
     const metadata = at(object, 'metadata')
     return (isMapping(metadata) ? object : { ...(object as Fields), metadata: {} }) as KubeObject
   }

@@ -64,11 +64,11 @@ function inferResource(
 /** The cluster serves the kinds of `requestObjects`, but does not store those objects. */
 export function createTestCluster(
   { builtIns, now }: SuiteSource,
-  stored: readonly KubeObject[],
-  requested: readonly KubeObject[],
+  storedObjects: readonly KubeObject[],
+  requestObjects: readonly KubeObject[],
 ): TestCluster {
   const resources = [...builtIns.resources]
-  const crds = stored.filter(({ kind }) => kind === 'CustomResourceDefinition')
+  const crds = storedObjects.filter(({ kind }) => kind === 'CustomResourceDefinition')
   const resourceOf = (object: KubeObject): ResourceInfo => {
     const type = typeOf(object)
     const versions = resources.filter(({ group, kind }) => kind === type.kind && group === type.group)
@@ -78,8 +78,8 @@ export function createTestCluster(
     resources.push(info)
     return info
   }
-  for (const object of [...stored, ...requested]) resourceOf(object)
-  const normalized = stored.map(object =>
+  for (const object of [...storedObjects, ...requestObjects]) resourceOf(object)
+  const normalized = storedObjects.map(object =>
     withControlPlaneFields(resourceOf(object).namespaced ? withDefaultNamespace(object) : object),
   )
   const byKind = Map.groupBy(normalized, object => keyOf(typeOf(object)))

@@ -10,7 +10,7 @@ export function toCaseYaml({ id, request, seen, objects }: RecordedRequest, requ
   // IDs have the form `fuzz/fz<seed>/<request>`. `fz<seed>` names a cell, which is one generated scenario.
   const [, cellName = '', requestId = ''] = id.split('/')
   const { objects: setupObjects, policies } = generateCell(Number(cellName.slice(2)), requestsPerCell)
-  const installed = policies.filter(({ kind, metadata: { name } }: KubeObject) =>
+  const installedPolicies = policies.filter(({ kind, metadata: { name } }: KubeObject) =>
     objects.some(object => object.kind === kind && object.metadata.name === name),
   )
   const { expect: _, ...requestSpec } = request
@@ -22,7 +22,7 @@ export function toCaseYaml({ id, request, seen, objects }: RecordedRequest, requ
       variants: [
         {
           id: cellName,
-          setup: [...setupObjects, ...installed],
+          setup: [...setupObjects, ...installedPolicies],
           requests: [{ ...requestSpec, expect: toExpectation(seen) }],
         },
       ],

@@ -47,7 +47,7 @@ const immutableKinds: readonly string[] = ['Pod', 'Job', 'PersistentVolumeClaim'
 function generateObjects(random: Random, cell: string): readonly KubeObject[] {
   const labels = { 'fuzz-cell': cell, ...random.maybe(0.6, () => ({ env: random.pick(['prod', 'test']) })) }
   const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: cell, labels } }
-  const stored = kinds
+  const storedObjects = kinds
     .filter(({ kind, version }) => kind !== 'Namespace' && version !== (kind === 'Widget' ? 'v2' : ''))
     .filter(({ group, version }) => group !== 'autoscaling' || version === 'v2')
     .map(kind => validObject(kind, { name: storedName(kind, cell), namespace: cell }, random, cell))
@@ -74,7 +74,7 @@ function generateObjects(random: Random, cell: string): readonly KubeObject[] {
     data: { max: '3' },
   }
   const pluginConfig = generatePluginConfig(random, cell, labels)
-  return [namespace, ...stored, ...params, limit, ...createRbac(cell), ...pluginConfig]
+  return [namespace, ...storedObjects, ...params, limit, ...createRbac(cell), ...pluginConfig]
 }
 
 /** Configures the built-in admission plugins. Written last, since they could reject other objects. */
@@ -87,7 +87,7 @@ function generatePluginConfig(
   const objects: KubeObject[] = []
   if (random.chance(0.2)) {
     const level = () => random.pick(['privileged', 'baseline', 'restricted'])
-    const security = Object.fromEntries(
+    const podSecurityLabels = Object.fromEntries(
       random
         .sample(['enforce', 'warn', 'audit'])
         .map(mode => [`pod-security.kubernetes.io/${mode}`, level()]),
@@ -95,7 +95,7 @@ function generatePluginConfig(
     objects.push({
       apiVersion: 'v1',
       kind: 'Namespace',
-      metadata: { name: cell, labels: { ...labels, ...security } },
+      metadata: { name: cell, labels: { ...labels, ...podSecurityLabels } },
     })
   }
   if (random.chance(0.15))
@@ -213,9 +213,9 @@ function generateRequest(random: Random, scope: CellScope, id: string, isMutated
     return { ...common, ...createSubresourceRequest(subresource, name, cell) }
   if (subresource === 'status')
     return { ...common, operation: 'patch', subresource, name, patch: generateStatusPatch(random) }
-  const changes =
+  const updateOperations =
     isMutated && immutableKinds.includes(kind.kind) ? [] : (['update', 'update', 'patch'] as const)
-  switch (random.pick(['create', 'create', 'create', 'apply', 'delete', ...changes] as const)) {
+  switch (random.pick(['create', 'create', 'create', 'apply', 'delete', ...updateOperations] as const)) {
     case 'create': {
       if (random.chance(0.03) && isNamespaced)
         return { ...common, ...createInMissingNamespace(kind, random, cell) }

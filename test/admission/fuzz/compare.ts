@@ -7,18 +7,18 @@ import { isIgnoredNotFound, mergeWarnings, toObserved, traceRecorded } from '../
 /** The valid outcomes of a request, given that evaluation order is nondeterministic. */
 interface PossibleOutcomes {
   /** The simulator's primary prediction. */
-  readonly first: Observed
+  readonly primary: Observed
   /** Equally valid alternatives. */
-  readonly others: readonly Observed[]
+  readonly alternatives: readonly Observed[]
 }
 
 /** Lists differences between the simulated and actual outcome. Empty if any valid outcome matches. */
 export function findDisagreements(base: BaseState, recorded: RecordedRequest): readonly string[] {
-  const orderings = [recorded, ...otherOrders(recorded)].map(candidate =>
+  const orderings = [recorded, ...getReorderedVariants(recorded)].map(candidate =>
     getPossibleOutcomes(base, candidate),
   )
-  const results = orderings.map(({ first, others }) =>
-    [first, ...others]
+  const results = orderings.map(({ primary, alternatives }) =>
+    [primary, ...alternatives]
       .map(candidate => compareOutcomes(recorded, candidate))
       .reduce((best, candidate) => (candidate.length < best.length ? candidate : best)),
   )
@@ -28,34 +28,44 @@ export function findDisagreements(base: BaseState, recorded: RecordedRequest): r
 function getPossibleOutcomes(base: BaseState, recorded: RecordedRequest): PossibleOutcomes {
   const calls: ObservedCall[] = []
   const traces = traceRecorded(base, recorded, calls)
-  const relevant = traces.filter(trace => !isIgnoredNotFound(recorded, trace))
+  const relevantTraces = traces.filter(trace => !isIgnoredNotFound(recorded, trace))
   const warnings = mergeWarnings(traces)
-  const observed = relevant.map(trace => ({ ...toObserved(trace), warnings, calls }))
+  const observed = relevantTraces.map(trace => ({ ...toObserved(trace), warnings, calls }))
   const [first] = observed
-  if (first === undefined) return { first: { ...emptyResult, code: 200, warnings, calls }, others: [] }
+  if (first === undefined)
+    return { primary: { ...emptyResult, code: 200, warnings, calls }, alternatives: [] }
   const denied = observed.filter(({ code }) => code >= 400)
-  const others = relevant.flatMap(otherDenials).map(candidate => ({ ...candidate, warnings, calls }))
-  return { first: denied[0] ?? first, others: [...denied, ...others] }
+  const others = relevantTraces
+    .flatMap(findAlternativeDenials)
+    .map(candidate => ({ ...candidate, warnings, calls }))
+  return { primary: denied[0] ?? first, alternatives: [...denied, ...others] }
 }
 
 const emptyResult: Observed = {
-  code: 0, reason: '', message: '', warnings: [], audit: {}, causes: [], object: null, calls: [],
+  code: 0,
+  reason: '',
+  message: '',
+  warnings: [],
+  audit: {},
+  causes: [],
+  object: null,
+  calls: [],
 }
 
 /** Policies are unordered and validating webhooks run in parallel, so any denial can win. */
-function otherDenials(trace: Trace): readonly Observed[] {
+function findAlternativeDenials(trace: Trace): readonly Observed[] {
   if (trace.status === null) return []
-  const [decisive] = trace.steps.filter(isDenial)
-  if (decisive === undefined) return []
+  const [firstDenial] = trace.steps.filter(isDenial)
+  if (firstDenial === undefined) return []
   return trace.steps
-    .filter(step => isDenial(step) && step.phase === decisive.phase && step.round === decisive.round)
+    .filter(step => isDenial(step) && step.phase === firstDenial.phase && step.round === firstDenial.round)
     .flatMap(({ status }) => (status === undefined ? [] : [{ ...toObserved(trace), ...status }]))
 }
 
 const isDenial = ({ outcome, status }: TraceStep): boolean => outcome === 'denied' && status !== undefined
 
 /** Returns a variant with two mutating policies reordered, by swapping their names. */
-function otherOrders(recorded: RecordedRequest): readonly RecordedRequest[] {
+function getReorderedVariants(recorded: RecordedRequest): readonly RecordedRequest[] {
   const names = recorded.objects
     .filter(({ kind }) => kind === 'MutatingAdmissionPolicy')
     .map(({ metadata }) => metadata.name)
@@ -127,7 +137,7 @@ function normalizeCalls(calls: readonly ObservedCall[]): readonly string[] {
 const maskGeneratedNames = (text: string): string =>
   text.replaceAll(/generated-[a-z0-9]{5}\b/g, 'generated-*')
 
-const setByServer = ['uid', 'creationTimestamp', 'resourceVersion', 'managedFields', 'generation', 'name']
+const serverSetFields = ['uid', 'creationTimestamp', 'resourceVersion', 'managedFields', 'generation', 'name']
 
 /** Fields that the registry sets after admission: IP addresses and UID-based labels. */
 const allocatedFields: Readonly<Record<string, readonly string[]>> = {
@@ -147,10 +157,10 @@ function withoutJobLabels({ labels, ...metadata }: Readonly<Record<string, unkno
  */
 export function findPartialDisagreements(base: BaseState, recorded: RecordedRequest): readonly string[] {
   const { seen } = recorded
-  const { first } = getPossibleOutcomes(base, recorded)
-  if (first.code !== seen.code || first.reason !== seen.reason)
-    return [`server ${seen.code} ${seen.reason}, simulator ${first.code} ${first.reason}`]
-  return splitFieldErrors(first.message).filter(problem => !seen.message.includes(problem))
+  const { primary } = getPossibleOutcomes(base, recorded)
+  if (primary.code !== seen.code || primary.reason !== seen.reason)
+    return [`server ${seen.code} ${seen.reason}, simulator ${primary.code} ${primary.reason}`]
+  return splitFieldErrors(primary.message).filter(problem => !seen.message.includes(problem))
 }
 
 /** Splits a message at each field path. */
@@ -169,7 +179,9 @@ function normalizeObject(object: unknown, isNew: boolean): unknown {
   return maskRandomSuffixes({
     ...rest,
     metadata:
-      rest.kind === 'Job' ? withoutJobLabels(omit(metadata, setByServer)) : omit(metadata, setByServer),
+      rest.kind === 'Job'
+        ? withoutJobLabels(omit(metadata, serverSetFields))
+        : omit(metadata, serverSetFields),
     ...(rest.spec === undefined ? {} : { spec: omit(rest.spec, allocatedFields[String(rest.kind)] ?? []) }),
   })
 }

@@ -117,8 +117,11 @@ const authorizerTemplates: readonly Template[] = [
 /** Generates a boolean expression, possibly negated or compound. */
 export function generateCondition(random: Random, scope: ExpressionScope, depth = 2): string {
   if (depth > 0 && random.chance(0.25)) {
-    const sides = [generateCondition(random, scope, depth - 1), generateCondition(random, scope, depth - 1)]
-    return `(${sides.join(random.pick([') && (', ') || (']))})`
+    const operands = [
+      generateCondition(random, scope, depth - 1),
+      generateCondition(random, scope, depth - 1),
+    ]
+    return `(${operands.join(random.pick([') && (', ') || (']))})`
   }
   if (depth > 0 && random.chance(0.08)) return `!(${generateCondition(random, scope, depth - 1)})`
   if (scope.params && random.chance(0.35)) return random.pick(paramTemplates)(random)

@@ -65,17 +65,17 @@ export class Fuzzer {
   async run({ seed, cells, requestsPerCell }: FuzzOptions): Promise<Recording> {
     const { url, caPem } = this.#cluster.webhook
     const endpoint = { url, caBundle: Buffer.from(caPem).toString('base64') }
-    const generated = Array.from({ length: cells }, (_, index) =>
+    const generatedCells = Array.from({ length: cells }, (_, index) =>
       withHook(generateCell(seed + index, requestsPerCell), endpoint),
     )
-    await inParallel(generated, 6, async ({ objects }) => {
+    await inParallel(generatedCells, 6, async ({ objects }) => {
       for (const object of objects) await this.#writer.put(object)
     })
-    const errors = await inParallel(generated, 6, cell => this.#install(cell))
+    const errors = await inParallel(generatedCells, 6, cell => this.#install(cell))
     for (const text of errors.flat()) console.log(text)
     await waitForAdmissionSync(this.#server, this.#writer, `fuzz-${seed}`)
-    const requests = await inParallel(generated, 6, cell => this.#runCell(cell))
-    await inParallel(generated, 6, async ({ policies }) => {
+    const requests = await inParallel(generatedCells, 6, cell => this.#runCell(cell))
+    await inParallel(generatedCells, 6, async ({ policies }) => {
       for (const object of [...policies].reverse()) await this.#writer.remove(object)
     })
     return { base: this.#base, requests: requests.flat() }
@@ -126,9 +126,9 @@ export class Fuzzer {
     const response = await send(this.#server, request)
     const { code, body, warnings } = response
     const audit = await this.#server.getAuditAnnotations(response)
-    const all = hasWebhooks ? await this.#getCalls(name) : []
-    const calls = all.slice(this.#callCounts.get(name) ?? 0)
-    this.#callCounts.set(name, all.length)
+    const allCalls = hasWebhooks ? await this.#getCalls(name) : []
+    const calls = allCalls.slice(this.#callCounts.get(name) ?? 0)
+    this.#callCounts.set(name, allCalls.length)
     return { ...statusOf(response), code, warnings, audit, object: code < 400 ? body : null, calls }
   }
 
@@ -153,8 +153,8 @@ export class Fuzzer {
     const stored: KubeObject[] = []
     for (const object of [...objects, ...policies]) {
       const location = locateObject(object, this.#writer.resources)
-      const found = location === null ? null : await this.#server.read(toApiPath(location))
-      if (found !== null) stored.push(found)
+      const storedObject = location === null ? null : await this.#server.read(toApiPath(location))
+      if (storedObject !== null) stored.push(storedObject)
     }
     for (const resource of ['serviceaccounts', 'limitranges', 'resourcequotas'])
       stored.push(

@@ -18,14 +18,23 @@ export const customVersions: readonly string[] = [`${customGroup}/v1`, `${custom
 
 export const kinds: readonly FuzzKind[] = [
   {
-    group: '', version: 'v1', resource: 'configmaps', kind: 'ConfigMap', isNamespaced: true, subresources: [],
+    group: '',
+    version: 'v1',
+    resource: 'configmaps',
+    kind: 'ConfigMap',
+    isNamespaced: true,
+    subresources: [],
     content: random => ({
       ...random.maybe(0.85, () => ({ data: generateData(random) })),
       ...random.maybe(0.1, () => ({ immutable: false })),
     }),
   },
   {
-    group: 'apps', version: 'v1', resource: 'deployments', kind: 'Deployment', isNamespaced: true,
+    group: 'apps',
+    version: 'v1',
+    resource: 'deployments',
+    kind: 'Deployment',
+    isNamespaced: true,
     subresources: ['scale', 'status'],
     content: random => ({
       spec: {
@@ -38,12 +47,21 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   {
-    group: '', version: 'v1', resource: 'pods', kind: 'Pod', isNamespaced: true,
+    group: '',
+    version: 'v1',
+    resource: 'pods',
+    kind: 'Pod',
+    isNamespaced: true,
     subresources: ['status', 'eviction'],
     content: random => ({ spec: { ...podSpec(random), nodeSelector: { unschedulable: 'x' } } }),
   },
   {
-    group: '', version: 'v1', resource: 'services', kind: 'Service', isNamespaced: true, subresources: ['status'],
+    group: '',
+    version: 'v1',
+    resource: 'services',
+    kind: 'Service',
+    isNamespaced: true,
+    subresources: ['status'],
     content: random => ({
       spec: {
         clusterIP: 'None',
@@ -58,8 +76,12 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   {
-    group: 'autoscaling', version: 'v2', resource: 'horizontalpodautoscalers', isNamespaced: true,
-    kind: 'HorizontalPodAutoscaler', subresources: [],
+    group: 'autoscaling',
+    version: 'v2',
+    resource: 'horizontalpodautoscalers',
+    isNamespaced: true,
+    kind: 'HorizontalPodAutoscaler',
+    subresources: [],
     content: random => ({
       spec: {
         ...scaleTarget(random),
@@ -76,8 +98,12 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   {
-    group: 'autoscaling', version: 'v1', resource: 'horizontalpodautoscalers', isNamespaced: true,
-    kind: 'HorizontalPodAutoscaler', subresources: [],
+    group: 'autoscaling',
+    version: 'v1',
+    resource: 'horizontalpodautoscalers',
+    isNamespaced: true,
+    kind: 'HorizontalPodAutoscaler',
+    subresources: [],
     content: random => ({
       spec: {
         ...scaleTarget(random),
@@ -86,7 +112,11 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   ...['v1', 'v2'].map(version => ({
-    group: customGroup, version, resource: 'widgets', kind: 'Widget', isNamespaced: true,
+    group: customGroup,
+    version,
+    resource: 'widgets',
+    kind: 'Widget',
+    isNamespaced: true,
     subresources: ['status'],
     content: (random: Random) => ({
       spec: {
@@ -98,7 +128,12 @@ export const kinds: readonly FuzzKind[] = [
     }),
   })),
   {
-    group: '', version: 'v1', resource: 'secrets', kind: 'Secret', isNamespaced: true, subresources: [],
+    group: '',
+    version: 'v1',
+    resource: 'secrets',
+    kind: 'Secret',
+    isNamespaced: true,
+    subresources: [],
     content: random => ({
       ...random.maybe(0.4, () => ({ type: random.pick(['Opaque', 'example.com/custom']) })),
       ...random.maybe(0.7, () => ({ data: { k: random.pick(['YQ==', '']) } })),
@@ -106,7 +141,11 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   {
-    group: '', version: 'v1', resource: 'persistentvolumeclaims', isNamespaced: true, subresources: [],
+    group: '',
+    version: 'v1',
+    resource: 'persistentvolumeclaims',
+    isNamespaced: true,
+    subresources: [],
     kind: 'PersistentVolumeClaim',
     content: random => ({
       spec: {
@@ -117,7 +156,12 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   {
-    group: 'batch', version: 'v1', resource: 'jobs', kind: 'Job', isNamespaced: true, subresources: ['status'],
+    group: 'batch',
+    version: 'v1',
+    resource: 'jobs',
+    kind: 'Job',
+    isNamespaced: true,
+    subresources: ['status'],
     content: random => ({
       spec: {
         suspend: true,
@@ -127,20 +171,32 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   {
-    group: 'coordination.k8s.io', version: 'v1', resource: 'leases', kind: 'Lease', isNamespaced: true,
+    group: 'coordination.k8s.io',
+    version: 'v1',
+    resource: 'leases',
+    kind: 'Lease',
+    isNamespaced: true,
     subresources: [],
     content: random => ({
       spec: { holderIdentity: random.pick(['a', 'b']), leaseDurationSeconds: 1 + smallInt(random) },
     }),
   },
   {
-    group: '', version: 'v1', resource: 'serviceaccounts', kind: 'ServiceAccount', isNamespaced: true,
+    group: '',
+    version: 'v1',
+    resource: 'serviceaccounts',
+    kind: 'ServiceAccount',
+    isNamespaced: true,
     subresources: ['token'],
     content: random => random.maybe(0.3, () => ({ automountServiceAccountToken: random.chance(0.5) })),
   },
   {
-    group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'clusterroles', kind: 'ClusterRole',
-    isNamespaced: false, subresources: [],
+    group: 'rbac.authorization.k8s.io',
+    version: 'v1',
+    resource: 'clusterroles',
+    kind: 'ClusterRole',
+    isNamespaced: false,
+    subresources: [],
     content: random => ({
       rules: [
         {
@@ -152,7 +208,11 @@ export const kinds: readonly FuzzKind[] = [
     }),
   },
   {
-    group: '', version: 'v1', resource: 'namespaces', kind: 'Namespace', isNamespaced: false,
+    group: '',
+    version: 'v1',
+    resource: 'namespaces',
+    kind: 'Namespace',
+    isNamespaced: false,
     subresources: ['status'],
     content: () => ({}),
   },
@@ -262,7 +322,10 @@ export const fuzzCrds: readonly KubeObject[] = [
           schema: widgetSchema({ depth: { type: 'integer' } }),
         },
         {
-          name: 'v2', served: true, storage: false, subresources: { status: {} },
+          name: 'v2',
+          served: true,
+          storage: false,
+          subresources: { status: {} },
           schema: widgetSchema({ depth: { type: 'integer', default: 4 } }),
         },
       ],
@@ -278,7 +341,9 @@ export const fuzzCrds: readonly KubeObject[] = [
       names: { plural: 'limits', singular: 'limit', kind: 'Limit', listKind: 'LimitList' },
       versions: [
         {
-          name: 'v1', served: true, storage: true,
+          name: 'v1',
+          served: true,
+          storage: true,
           schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
         },
       ],

@@ -26,7 +26,7 @@ const apiVersion = 'admissionregistration.k8s.io/v1'
 const allOperations: readonly string[] = ['CREATE', 'UPDATE', 'DELETE']
 
 /** Nothing listens on this port, so a call produces a recognizable error. */
-const unreachable = { url: 'https://127.0.0.1:1/' }
+const unreachableClientConfig = { url: 'https://127.0.0.1:1/' }
 
 const webhookScope: ExpressionScope = { params: false, authorizer: true, variables: [] }
 
@@ -61,7 +61,9 @@ export function generateWebhooks(
       sideEffects: random.chance(0.95) ? 'None' : 'NoneOnDryRun',
       failurePolicy: random.chance(0.8) ? 'Fail' : 'Ignore',
       clientConfig:
-        response === null ? unreachable : { url: `${hookUrl}/${cell}/${hook}`, caBundle: hookCaBundle },
+        response === null
+          ? unreachableClientConfig
+          : { url: `${hookUrl}/${cell}/${hook}`, caBundle: hookCaBundle },
       rules,
       ...confineToCell(random, cell, rules),
       ...random.maybe(0.4, () => ({ matchConditions: generateConditions(random, webhookScope, 3) })),
@@ -81,13 +83,13 @@ const denials: readonly ScriptedResponse[] = [
   { allowed: false, status: { code: 418, message: 'teapot', reason: 'Teapot' }, warnings: ['a warning'] },
 ]
 
-const label = (name: string): ScriptedResponse => ({
+const addLabelResponse = (name: string): ScriptedResponse => ({
   patch: [{ op: 'add', path: `/metadata/labels/${name}`, value: '1' }],
 })
 
 const patches: readonly ScriptedResponse[] = [
-  label('hooked'),
-  label('tier'),
+  addLabelResponse('hooked'),
+  addLabelResponse('tier'),
   { patch: [{ op: 'add', path: '/metadata/annotations', value: { hooked: '1' } }] },
   { patch: [{ op: 'replace', path: '/metadata/labels/tier', value: 'db' }] },
   { patch: [{ op: 'remove', path: '/metadata/labels/tier' }] },

@@ -19,10 +19,13 @@ const resourcesByGroup: readonly (readonly [string, readonly string[]])[] = [
 
 function resourcePatterns({ group, resource, subresources }: FuzzKind): readonly [string, readonly string[]] {
   // The resource is repeated so that it is picked more often.
-  const main = [resource, resource, resource, '*', '*/*', `${resource}/*`]
+  const basePatterns = [resource, resource, resource, '*', '*/*', `${resource}/*`]
   return [
     group,
-    [...main, ...subresources.flatMap(subresource => [`${resource}/${subresource}`, `*/${subresource}`])],
+    [
+      ...basePatterns,
+      ...subresources.flatMap(subresource => [`${resource}/${subresource}`, `*/${subresource}`]),
+    ],
   ]
 }
 

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 
 const folder = dirname(dirname(fileURLToPath(import.meta.url)))
 /** The older API server is a separate Go module. */
-const oldFolder = 'old'
+const oldServerFolder = 'old'
 
 /** The exit code of build.mjs when Go is missing. */
 const missingGoExitCode = 3
@@ -18,14 +18,14 @@ export class ClusterUnavailableError extends Error {
 /** True when the binary is older than any of its sources, or absent. */
 function isStale(binary: string, isSource: (file: string) => boolean): boolean {
   if (!existsSync(binary)) return true
-  const built = statSync(binary).mtimeMs
+  const builtAtMs = statSync(binary).mtimeMs
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter(file => isSource(file) && !file.endsWith('_test.go'))
-    .some(file => statSync(join(folder, file)).mtimeMs > built)
+    .some(file => statSync(join(folder, file)).mtimeMs > builtAtMs)
 }
 
-const isOld = (file: string): boolean => file.startsWith(oldFolder + sep)
-const isGo = (file: string): boolean => file.endsWith('.go') || file.endsWith('go.mod')
+const isOldServerFile = (file: string): boolean => file.startsWith(oldServerFolder + sep)
+const isGoSource = (file: string): boolean => file.endsWith('.go') || file.endsWith('go.mod')
 
 /**
  * Returns the path of the cluster binary, building it if it is missing or stale. The first build takes
@@ -35,8 +35,9 @@ const isGo = (file: string): boolean => file.endsWith('.go') || file.endsWith('g
 export function ensureBinary(): Promise<string> {
   const override = process.env.GATEHOUSE_CLUSTER_BINARY
   if (override !== undefined && override !== '') return Promise.resolve(override)
-  const isSource = (file: string): boolean => (isGo(file) && !isOld(file)) || file === 'build.mjs'
-  return ensure(join(folder, 'bin', 'cluster'), 'build', isSource)
+  const isSource = (file: string): boolean =>
+    (isGoSource(file) && !isOldServerFile(file)) || file === 'build.mjs'
+  return buildIfStale(join(folder, 'bin', 'cluster'), 'build', isSource)
 }
 
 /**
@@ -44,10 +45,18 @@ export function ensureBinary(): Promise<string> {
  * @throws ClusterUnavailableError if Go is not installed
  */
 export function ensureOldBinary(): Promise<string> {
-  return ensure(join(folder, oldFolder, 'bin', 'oldserver'), oldFolder, file => isGo(file) && isOld(file))
+  return buildIfStale(
+    join(folder, oldServerFolder, 'bin', 'oldserver'),
+    oldServerFolder,
+    file => isGoSource(file) && isOldServerFile(file),
+  )
 }
 
-async function ensure(binary: string, command: string, isSource: (file: string) => boolean): Promise<string> {
+async function buildIfStale(
+  binary: string,
+  command: string,
+  isSource: (file: string) => boolean,
+): Promise<string> {
   if (process.platform === 'win32') {
     throw new ClusterUnavailableError('The test cluster runs on Linux and macOS only.')
   }

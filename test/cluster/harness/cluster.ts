@@ -147,18 +147,18 @@ interface ReadyLine {
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   const binary = await ensureBinary()
   const dir = options.dir ?? join(tmpdir(), `gatehouse-cluster-${randomUUID()}`)
-  const flags = upFlags(dir, options)
-  const process = new RestartableService(binary, dir, flags, options.keep ?? false)
-  const ready = (await process.start().catch((error: unknown) => {
+  const flags = buildUpArgs(dir, options)
+  const service = new RestartableService(binary, dir, flags, options.keep ?? false)
+  const ready = (await service.start().catch((error: unknown) => {
     throw withLogTail(error, dir)
   })) as ReadyLine
   const caPem = readFileSync(ready.caFile, 'utf8')
   const userKubeconfig = (user: ClusterUser): string => join(dir, `${user}.kubeconfig`)
-  const tool = async (...args: readonly string[]): Promise<string> => await runTool(binary, args)
+  const runSubcommand = async (...args: readonly string[]): Promise<string> => await runTool(binary, args)
   const pool = new KubectlPool(binary, join(dir, 'kubectl-cache'))
   const stop = (): Promise<void> => {
     pool.close()
-    return process.stop()
+    return service.stop()
   }
   return {
     dir,
@@ -177,7 +177,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
       serviceAddress: ready.webhookServiceIP,
       servicePort: ready.webhookServicePort,
       makeService: async (namespace, name) => {
-        await tool(
+        await runSubcommand(
           'webhook-service',
           '-kubeconfig',
           ready.kubeconfig,
@@ -194,14 +194,14 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     }),
     userKubeconfig,
     ...createKubectl(pool, userKubeconfig),
-    ...createWriters(tool, dir, ready.kubeconfig, binary),
-    takeDown: () => process.takeDown(),
-    bringUp: async () => void (await process.start()),
+    ...createWriters(runSubcommand, dir, ready.kubeconfig, binary),
+    takeDown: () => service.takeDown(),
+    bringUp: async () => void (await service.start()),
     restart: async () => {
-      await process.takeDown()
-      await process.start()
+      await service.takeDown()
+      await service.start()
     },
-    crash: () => process.crash(),
+    crash: () => service.crash(),
     stop,
     [Symbol.asyncDispose]: stop,
   }
@@ -221,7 +221,7 @@ function withLogTail(error: unknown, dir: string): Error {
   )
 }
 
-function upFlags(dir: string, options: ClusterOptions): readonly string[] {
+function buildUpArgs(dir: string, options: ClusterOptions): readonly string[] {
   return [
     'up',
     '-dir',
@@ -320,19 +320,19 @@ function createKubectl(
   }
 }
 
-type Tool = (...args: readonly string[]) => Promise<string>
+type RunSubcommand = (...args: readonly string[]) => Promise<string>
 
 function createWriters(
-  tool: Tool,
+  runSubcommand: RunSubcommand,
   dir: string,
   kubeconfig: string,
   binary: string,
 ): Pick<Cluster, 'load' | 'seed' | 'churn' | 'etcd'> {
-  const namespaced = (namespace?: string): readonly string[] =>
+  const namespaceFlags = (namespace?: string): readonly string[] =>
     namespace === undefined ? [] : ['-namespace', namespace]
   return {
     load: async ({ kind, count, namespace }) => {
-      await tool(
+      await runSubcommand(
         'load',
         '-kubeconfig',
         kubeconfig,
@@ -340,11 +340,11 @@ function createWriters(
         kind,
         '-count',
         String(count),
-        ...namespaced(namespace),
+        ...namespaceFlags(namespace),
       )
     },
     seed: async ({ count, namespaces = ['seed'], prefix = '', start = 0 }) => {
-      await tool(
+      await runSubcommand(
         'seed',
         '-dir',
         dir,
@@ -371,14 +371,14 @@ function createWriters(
         `${seconds}s`,
         '-seed',
         String(seed),
-        ...namespaced(namespace),
+        ...namespaceFlags(namespace),
       ]
       return JSON.parse(await runTool(binary, args, signal)) as ChurnCounts
     },
     etcd: {
-      put: async (key, value) => void (await tool('etcd', '-dir', dir, '-value', value, 'put', key)),
-      get: key => tool('etcd', '-dir', dir, 'get', key),
-      delete: async key => void (await tool('etcd', '-dir', dir, 'delete', key)),
+      put: async (key, value) => void (await runSubcommand('etcd', '-dir', dir, '-value', value, 'put', key)),
+      get: key => runSubcommand('etcd', '-dir', dir, 'get', key),
+      delete: async key => void (await runSubcommand('etcd', '-dir', dir, 'delete', key)),
     },
   }
 }

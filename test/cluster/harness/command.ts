@@ -32,7 +32,7 @@ export async function runCommand(
   // A command may end without reading its input.
   child.stdin.on('error', () => undefined).end(options.input ?? '')
   const code = await new Promise<number>((resolve, reject) => {
-    child.once('error', reject).once('close', exit => resolve(exit ?? -1))
+    child.once('error', reject).once('close', exitCode => resolve(exitCode ?? -1))
   })
   return { stdout, stderr, code }
 }
@@ -60,7 +60,7 @@ export async function startService(program: string, args: readonly string[]): Pr
   const exited = new Promise<number>(resolve => {
     child.once('close', code => resolve(code ?? -1)).once('error', () => resolve(-1))
   })
-  const readyLine = await firstLine(child, exited, () => stderr)
+  const readyLine = await readFirstLine(child, exited, () => stderr)
   const waitForExit = async (): Promise<void> => {
     const killTimer = setTimeout(() => child.kill('SIGKILL'), stopTimeoutMs)
     await exited
@@ -80,7 +80,7 @@ export async function startService(program: string, args: readonly string[]): Pr
   }
 }
 
-async function firstLine(
+async function readFirstLine(
   child: ChildProcess,
   exited: Promise<number>,
   getStderr: () => string,

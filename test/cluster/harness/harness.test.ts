@@ -20,11 +20,11 @@ afterAll(async () => {
 const lines = (text: string): readonly string[] => text.trim().split('\n')
 
 /** Reads a response through the proxy to its end. Returns the body, status and any error. */
-function read(path: string): Promise<{ text: string; status: number; error?: string }> {
+function readThroughProxy(path: string): Promise<{ text: string; status: number; error?: string }> {
   return new Promise(resolve => {
     let text = ''
     let status = 0
-    const end = (error?: Error): void =>
+    const finish = (error?: Error): void =>
       resolve({ text, status, ...(error === undefined ? {} : { error: error.message }) })
     request(
       proxy.server + path,
@@ -34,10 +34,10 @@ function read(path: string): Promise<{ text: string; status: number; error?: str
         response.setEncoding('utf8').on('data', (chunk: string) => {
           text += chunk
         })
-        response.once('end', () => end()).once('error', end)
+        response.once('end', () => finish()).once('error', finish)
       },
     )
-      .once('error', end)
+      .once('error', finish)
       .end()
   })
 }
@@ -47,9 +47,7 @@ it('runs kubectl as each user and returns failures without throwing', async () =
   const denied = await cluster.kubectl(['get', 'pods'], { user: 'viewer' })
   expect(denied.code).toBe(1)
   expect(denied.stderr).toContain('User "viewer" cannot list resource "pods"')
-  expect((await cluster.kubectl(['get', 'pods'], { as: 'alice' })).stderr).toContain(
-    'User "alice" cannot',
-  )
+  expect((await cluster.kubectl(['get', 'pods'], { as: 'alice' })).stderr).toContain('User "alice" cannot')
   expect(await readFile(cluster.userKubeconfig('team'), 'utf8')).toContain('team-token')
 })
 
@@ -62,9 +60,9 @@ it.each([
 ])('a pooled kubectl process matches a fresh one: %s', async (command, input) => {
   const args = command.split(' ')
   // Passing a signal makes the pool start a new process.
-  const inNewProcess = await cluster.kubectl(args, { input, signal: new AbortController().signal })
-  expect(inNewProcess.stdout + inNewProcess.stderr).not.toBe('')
-  expect(await cluster.kubectl(args, { input })).toEqual(inNewProcess)
+  const freshResult = await cluster.kubectl(args, { input, signal: new AbortController().signal })
+  expect(freshResult.stdout + freshResult.stderr).not.toBe('')
+  expect(await cluster.kubectl(args, { input })).toEqual(freshResult)
 })
 
 it('rejects an unknown field in applied objects', async () => {
@@ -124,20 +122,23 @@ it('seeds, loads and churns objects', async () => {
 })
 
 it('injects faults into watches and other requests', async () => {
-  const watch = '/api/v1/namespaces?watch=true'
+  const watchPath = '/api/v1/namespaces?watch=true'
   await proxy.addFault({ action: 'gone-event', afterEvents: 2, count: 1, match: { watch: true } })
-  const gone = await read(watch)
-  expect(lines(gone.text)).toHaveLength(3)
-  expect(JSON.parse(lines(gone.text)[2] ?? '')).toMatchObject({ type: 'ERROR', object: { code: 410 } })
+  const goneResponse = await readThroughProxy(watchPath)
+  expect(lines(goneResponse.text)).toHaveLength(3)
+  expect(JSON.parse(lines(goneResponse.text)[2] ?? '')).toMatchObject({
+    type: 'ERROR',
+    object: { code: 410 },
+  })
 
   await proxy.addFault({ action: 'cut', afterEvents: 1, count: 1 })
-  expect(await read(watch)).toMatchObject({ status: 200, error: 'aborted' })
+  expect(await readThroughProxy(watchPath)).toMatchObject({ status: 200, error: 'aborted' })
 
   await proxy.addFault({ action: 'status', status: 429, retryAfterSeconds: 3, count: 1 })
-  expect((await read('/api/v1/nodes')).status).toBe(429)
-  expect((await read('/api/v1/nodes')).status).toBe(200)
+  expect((await readThroughProxy('/api/v1/nodes')).status).toBe(429)
+  expect((await readThroughProxy('/api/v1/nodes')).status).toBe(200)
 
-  const openWatch = read(watch)
+  const openWatch = readThroughProxy(watchPath)
   await expect.poll(async () => (await proxy.stats()).openWatches).toBe(1)
   expect(await proxy.cut()).toBeGreaterThan(0)
   expect((await openWatch).error).toBe('aborted')
@@ -148,8 +149,8 @@ it('injects faults into watches and other requests', async () => {
 
 it('keeps its address, keys and objects across a restart and a crash', async () => {
   await cluster.kubectl(['create', 'configmap', 'persistent'])
-  for (const end of [() => cluster.takeDown(), () => cluster.crash()]) {
-    await end()
+  for (const shutDown of [() => cluster.takeDown(), () => cluster.crash()]) {
+    await shutDown()
     expect((await cluster.kubectl(['get', 'configmap', 'persistent'])).code).toBe(1)
     await cluster.bringUp()
     expect((await cluster.kubectl(['get', 'configmap', 'persistent', '-o', 'name'])).stdout).toBe(

@@ -5,7 +5,7 @@ import { isSoak } from '../../support/soak.ts'
 import { type CommandOptions, type CommandResult, runCommand } from './command.ts'
 
 /** These commands stream, start other programs or call `os.Exit`, so each gets a process. */
-const needsProcess = /^(attach|auth|cp|debug|diff|edit|exec|logs|port-forward|proxy|run)$/
+const unpooledCommands = /^(attach|auth|cp|debug|diff|edit|exec|logs|port-forward|proxy|run)$/
 
 interface Host {
   readonly child: ChildProcessByStdio<Writable, Readable, null>
@@ -16,7 +16,7 @@ interface Host {
 export class KubectlPool {
   readonly #binary: string
   readonly #env: Readonly<Record<string, string>>
-  readonly #idle: Host[] = []
+  readonly #idleHosts: Host[] = []
   #isClosed = false
 
   constructor(binary: string, cacheFolder: string) {
@@ -25,21 +25,21 @@ export class KubectlPool {
   }
 
   async run(args: readonly string[], options: Omit<CommandOptions, 'env'>): Promise<CommandResult> {
-    if (isSoak || options.signal !== undefined || args.some(arg => needsProcess.test(arg)))
+    if (isSoak || options.signal !== undefined || args.some(arg => unpooledCommands.test(arg)))
       return runCommand(this.#binary, ['kubectl', ...args], { ...options, env: this.#env })
-    const host = this.#idle.pop() ?? this.#start()
+    const host = this.#idleHosts.pop() ?? this.#start()
     host.child.stdin.write(`${JSON.stringify({ args, input: options.input })}\n`)
     const line = await host.lines.next()
     if (line.done) throw new Error(`kubectl ${args.join(' ')} ended its host process.`)
     if (this.#isClosed) host.child.stdin.end()
-    else this.#idle.push(host)
+    else this.#idleHosts.push(host)
     return JSON.parse(line.value) as CommandResult
   }
 
   /** Ends the idle processes now, and the others after their command. */
   close(): void {
     this.#isClosed = true
-    for (const { child } of this.#idle.splice(0)) child.stdin.end()
+    for (const { child } of this.#idleHosts.splice(0)) child.stdin.end()
   }
 
   #start(): Host {

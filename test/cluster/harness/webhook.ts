@@ -121,7 +121,9 @@ function callWebhook(url: string, ca: string, method: string, body?: string): Pr
         if (response.statusCode === 200) resolve(text)
         else
           reject(
-            new Error(`The webhook server responded to ${method} ${url} with ${response.statusCode}: ${text}`),
+            new Error(
+              `The webhook server responded to ${method} ${url} with ${response.statusCode}: ${text}`,
+            ),
           )
       })
     })

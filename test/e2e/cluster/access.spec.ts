@@ -15,14 +15,14 @@ test('shows who can read a Secret in three actions, and the other Access tabs', 
     page.getByRole('heading', { name: /^\d+ subjects can read secrets "checkout" in namespace shop/ }),
   ).toBeVisible()
   const subjects = page.getByRole('grid', { name: 'Subjects' })
-  const team = subjects.getByRole('row', { name: /^team/ })
-  await expect(team).toContainText(/get, list, watch.*shop.*Confirmed/)
+  const teamRow = subjects.getByRole('row', { name: /^team/ })
+  await expect(teamRow).toContainText(/get, list, watch.*shop.*Confirmed/)
   await expect(subjects).not.toContainText('generic-garbage-collector')
-  await team.click()
+  await teamRow.click()
   await expect(page.getByLabel('RoleBinding team, shop')).toBeVisible()
   await expectAccessible(page)
 
-  await team.dblclick()
+  await teamRow.dblclick()
   await expect(
     page
       .getByRole('grid', { name: 'Permissions' })

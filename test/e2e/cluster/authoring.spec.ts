@@ -14,7 +14,7 @@ test('shows what a drafted policy would deny, and marks a misspelled field', asy
   cluster,
   openOverview,
 }) => {
-  const listed = await cluster.kubectl([
+  const listResult = await cluster.kubectl([
     'get',
     'deployments',
     '-A',
@@ -22,7 +22,7 @@ test('shows what a drafted policy would deny, and marks a misspelled field', asy
     'name',
     '--field-selector=metadata.namespace!=kube-system',
   ])
-  const deployments = listed.stdout.trim().split('\n').length
+  const deploymentCount = listResult.stdout.trim().split('\n').length
   await openOverview()
   await page.keyboard.press('ControlOrMeta+k')
   await expect(page.getByRole('combobox')).toBeFocused()
@@ -37,9 +37,9 @@ test('shows what a drafted policy would deny, and marks a misspelled field', asy
 
   await page.keyboard.press('ControlOrMeta+s')
   const impact = page.getByRole('dialog').getByRole('region', { name: 'Impact' })
-  await expect(impact).toContainText(`Checked ${deployments} existing objects`)
+  await expect(impact).toContainText(`Checked ${deploymentCount} existing objects`)
   await expect(impact.getByRole('paragraph').first()).toHaveText(
-    `Would deny ${deployments} existing Deployments`,
+    `Would deny ${deploymentCount} existing Deployments`,
   )
   await expect(impact).toContainText('no such key: replicaz')
   await expect(impact.getByRole('link', { name: 'blog/blog' })).toHaveAttribute(

@@ -4,7 +4,7 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 
 let cluster: Cluster
 
-const objects = `
+const deploymentYaml = `
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web, namespace: default}
@@ -20,7 +20,7 @@ spec:
 
 test.beforeAll(async () => {
   cluster = await startCluster()
-  await cluster.apply(objects)
+  await cluster.apply(deploymentYaml)
   await cluster.kubectl(['rollout', 'status', 'deployment/web', '--timeout=90s'])
 })
 test.afterAll(async () => cluster?.stop())
@@ -68,10 +68,10 @@ test('starts, uses and stops a Deployment port forward with the keyboard', async
   await expect(row.getByText('active', { exact: true })).toBeVisible()
   const link = row.getByRole('link', { name: /opens in the browser/ })
   const url = (await link.getAttribute('href')) ?? ''
-  const forwarded = await page.context().newPage()
-  await forwarded.goto(url)
-  await expect(forwarded.getByText(/"pod":\s*"default\/web-/)).toBeVisible()
-  await forwarded.close()
+  const forwardedPage = await page.context().newPage()
+  await forwardedPage.goto(url)
+  await expect(forwardedPage.getByText(/"pod":\s*"default\/web-/)).toBeVisible()
+  await forwardedPage.close()
   await expect(row.getByText(/open, [1-9]/)).toBeVisible()
   await expectAccessible(page)
 
@@ -86,8 +86,8 @@ test('starts, uses and stops a Deployment port forward with the keyboard', async
   await expect(confirmation).toHaveCount(0)
   await expect(row.getByText('active', { exact: true })).toBeVisible()
 
-  const stop = row.getByRole('button', { name: 'Stop port forward to web' })
-  await stop.focus()
+  const stopButton = row.getByRole('button', { name: 'Stop port forward to web' })
+  await stopButton.focus()
   await page.keyboard.press('Enter')
   await expect(row.getByText('stopped')).toBeVisible()
   await expect(row.getByRole('link', { name: /opens in the browser/ })).toHaveCount(0)

@@ -36,7 +36,7 @@ spec:
 `
 
 /** Lines that try to spoof their content or control the viewer. */
-const hostile = [
+const hostileLines = [
   'clipboard \u001b]52;c;ZXZpbA==\u0007 end',
   'title \u001b]0;owned\u0007\u001b]2;owned\u001b\\ end',
   'link \u001b]8;;https://evil.example\u0007text\u001b]8;;\u0007 end',
@@ -48,11 +48,11 @@ const hostile = [
   'address javascript:alert(1) https://evil.example/track.png end',
 ]
 /** Each of the 16 ANSI colors as foreground and background. */
-const colors = Array.from({ length: 16 }, (_, index) => index).map(
+const colorLines = Array.from({ length: 16 }, (_, index) => index).map(
   index => `color ${index} \u001b[38;5;${index}mtext\u001b[0m \u001b[48;5;${index}mbackground\u001b[0m`,
 )
 const program = `
-process.stdout.write(${JSON.stringify([...hostile, ...colors].join('\n'))} + '\\n');
+process.stdout.write(${JSON.stringify([...hostileLines, ...colorLines].join('\n'))} + '\\n');
 process.stdout.write('huge ' + 'x'.repeat(10_000_000) + ' end\\n', () => console.log('final line'));
 setInterval(() => {}, 100000);
 `
@@ -113,10 +113,10 @@ test('renders hostile lines as text, marks hidden characters and handles a 10 MB
   await page.getByRole('button', { name: /^Show all \(/ }).click()
   await expect(page.getByRole('region', { name: 'Full line' })).toContainText(/^huge x+/)
   await log(page).focus()
-  const started = Date.now()
+  const startedAt = Date.now()
   await page.keyboard.press('k')
   await expect(lines(page).and(page.locator('[aria-selected=true]'))).toHaveCount(1)
-  reportBudget('logs.page', Date.now() - started, 'ms', 5000)
+  reportBudget('logs.page', Date.now() - startedAt, 'ms', 5000)
   expect(await page.title()).toBe(title)
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme })

@@ -3,12 +3,12 @@ import { markedRule, paletteStatus, pasteError } from '../pasteError.ts'
 import { expect, realistic, test } from '../realistic.ts'
 
 // This policy matches Deployments in the namespaces of one tenant, and its binding denies.
-const index = 297
-const policy = realistic.policies[index] ?? ''
+const policyIndex = 297
+const policy = realistic.policies[policyIndex] ?? ''
 
 async function getDenialError(cluster: Cluster): Promise<string> {
   const namespace = realistic.namespaces.find(name => name.startsWith(`tenant-${policy.split('-')[0]}-`))
-  const labels = { [`reserved-${index}`]: 'yes' }
+  const labels = { [`reserved-${policyIndex}`]: 'yes' }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'app', image: 'app:1' }] } }
   const input = JSON.stringify({
     apiVersion: 'apps/v1',
@@ -31,7 +31,7 @@ test('opens the rule behind a kubectl error with a shortcut, a paste and Enter',
   await openOverview()
   await pasteError(page, error)
   await page.keyboard.press('Enter')
-  await expect(markedRule(page)).toContainText(`The label reserved-${index} is reserved`)
+  await expect(markedRule(page)).toContainText(`The label reserved-${policyIndex} is reserved`)
   await expect(markedRule(page)).toBeInViewport()
   await expect(page.getByRole('heading', { name: policy })).toBeVisible()
   await expect(page.getByRole('row', { name: policy })).toBeInViewport()

@@ -6,7 +6,7 @@ import { expect, expectAccessible, realistic, test } from '../realistic.ts'
 
 const problems = (page: Page): Locator => page.getByRole('region', { name: 'Problems' })
 const status = (page: Page): Locator => page.getByRole('dialog').getByRole('status')
-const tile = (page: Page, name: string): Locator =>
+const contextButton = (page: Page, name: string): Locator =>
   page.getByRole('navigation', { name: 'Contexts' }).getByRole('button', { name, exact: true })
 
 async function typeInPalette(page: Page, text: string, key?: 'Enter'): Promise<void> {
@@ -25,7 +25,7 @@ async function openObject(page: Page, kind: string, name: string): Promise<void>
 }
 
 /** Creates a Deployment whose Pods need a PVC that does not exist. */
-function breakDeployment(cluster: Cluster, namespace: string, name: string): Promise<void> {
+function createBrokenDeployment(cluster: Cluster, namespace: string, name: string): Promise<void> {
   const labels = { app: name }
   const containers = [{ name: 'app', image: 'app:1' }]
   const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'lost-data' } }]
@@ -79,15 +79,15 @@ test('late results never move the selection, and Enter waits for a match', async
     await typeInPalette(page, 'checkout')
     await expect(status(page)).toHaveText('Searching… 2 kinds left')
     await page.keyboard.press('ArrowDown')
-    const chosen = (await page.getByRole('option').nth(1).textContent()) ?? ''
+    const selectedText = (await page.getByRole('option').nth(1).textContent()) ?? ''
     await proxy.clearFaults()
     await expect(page.getByRole('option', { name: /^checkout Deployment/ })).toBeAttached()
-    await expect(page.getByRole('option').nth(1)).toHaveText(chosen)
+    await expect(page.getByRole('option').nth(1)).toHaveText(selectedText)
     await expect(page.getByRole('option').nth(1)).toHaveAttribute('aria-selected', 'true')
     await page.keyboard.press('Escape')
 
     await stall()
-    await breakDeployment(cluster, 'shop', 'brand-new')
+    await createBrokenDeployment(cluster, 'shop', 'brand-new')
     await typeInPalette(page, 'brand-new deploy', 'Enter')
     await expect(status(page)).toContainText('The best match will open')
     await proxy.clearFaults()
@@ -104,7 +104,7 @@ test('Overview is green when healthy, and groups failures by their cause', async
 }) => {
   await openOverview()
   await expect(problems(page)).toContainText('No problems found')
-  for (const name of ['mailer', 'reports']) await breakDeployment(cluster, 'shop', name)
+  for (const name of ['mailer', 'reports']) await createBrokenDeployment(cluster, 'shop', name)
   const rows = problems(page).getByRole('list', { name: 'Problems' }).getByRole('listitem')
   await expect(rows).toHaveText([/PersistentVolumeClaim lost-data not found.*4 Pods/])
   await expect(rows.getByRole('link', { name: /^Deployment (mailer|reports)$/ })).toHaveCount(2)
@@ -137,8 +137,8 @@ test('each open context shows its own problem count, and search covers both', as
   open,
   cluster,
 }) => {
-  await breakDeployment(cluster, 'shop', 'mailer')
-  await breakDeployment(cluster, 'blog', 'comments')
+  await createBrokenDeployment(cluster, 'shop', 'mailer')
+  await createBrokenDeployment(cluster, 'blog', 'comments')
   const kubeconfig = test.info().outputPath('kubeconfig')
   const names = ['admin', 'team']
   const config = {
@@ -159,16 +159,16 @@ test('each open context shows its own problem count, and search covers both', as
     ['team', 1],
   ] as const) {
     await typeInPalette(page, name, 'Enter')
-    await expect(tile(page, name)).toHaveAttribute('aria-current', 'true')
+    await expect(contextButton(page, name)).toHaveAttribute('aria-current', 'true')
     await expect(rows).toHaveCount(count)
   }
-  await expect(tile(page, 'admin')).toHaveAttribute('aria-description', '2 problems')
-  await expect(tile(page, 'team')).toHaveAttribute('aria-description', '1 problem')
+  await expect(contextButton(page, 'admin')).toHaveAttribute('aria-description', '2 problems')
+  await expect(contextButton(page, 'team')).toHaveAttribute('aria-description', '1 problem')
   await openObject(page, 'Deployment', 'comments')
   await expect(page).toHaveURL(/\/deployments\/blog\/comments/)
-  await expect(tile(page, 'admin')).toHaveAttribute('aria-current', 'true')
+  await expect(contextButton(page, 'admin')).toHaveAttribute('aria-current', 'true')
   // The counts keep updating although no Overview is visible.
   await cluster.kubectl(['delete', 'deployment', 'mailer', '-n', 'shop'])
-  await expect(tile(page, 'admin')).toHaveAttribute('aria-description', '1 problem')
-  await expect(tile(page, 'team')).not.toHaveAttribute('aria-description')
+  await expect(contextButton(page, 'admin')).toHaveAttribute('aria-description', '1 problem')
+  await expect(contextButton(page, 'team')).not.toHaveAttribute('aria-description')
 })

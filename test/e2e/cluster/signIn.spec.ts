@@ -20,7 +20,7 @@ spec:
     metadata: {labels: {app: web}}
     spec: {containers: [{name: web, image: "${image}", command: [sleep, "1000"]}]}
 `
-const admission = `
+const admissionYaml = `
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: {name: require-owner}
@@ -39,11 +39,11 @@ webhooks:
   clientConfig: {service: {namespace: default, name: jobs}}
   rules: [{apiGroups: [batch], apiVersions: [v1], operations: [CREATE], resources: [jobs]}]
 `
-const link = 'https://login.example.com/device?code=WXYZ-1234'
+const loginUrl = 'https://login.example.com/device?code=WXYZ-1234'
 
 /** The code "short" gives a credential that expires after eight seconds. */
-const plugin = `
-process.stderr.write('Open ${link} to approve <this device>.\\nMFA code: ')
+const pluginScript = `
+process.stderr.write('Open ${loginUrl} to approve <this device>.\\nMFA code: ')
 require('node:readline').createInterface(process.stdin).on('line', code => {
   if (code !== '123456' && code !== 'short') return process.stderr.write('Wrong code. Try again: ')
   const status = { token: 'admin-token', expirationTimestamp: new Date(Date.now() + (code === 'short' ? 8e3 : 36e5)) }
@@ -56,7 +56,7 @@ const cleanups: (() => unknown)[] = []
 
 test.beforeAll(async () => {
   cluster = await startCluster({ nodes: 1 })
-  await cluster.apply(`${admission}---${deployment('example.com/web:1')}`)
+  await cluster.apply(`${admissionYaml}---${deployment('example.com/web:1')}`)
 })
 test.afterAll(async () => {
   for (const cleanup of cleanups.splice(0)) await cleanup()
@@ -65,7 +65,11 @@ test.afterAll(async () => {
 
 async function writeKubeconfig(server: string, ca: string): Promise<string> {
   const file = join(cluster.dir, 'corp.kubeconfig')
-  const user = execUser('', { command: process.execPath, args: ['-e', plugin], interactiveMode: 'Always' })
+  const user = execUser('', {
+    command: process.execPath,
+    args: ['-e', pluginScript],
+    interactiveMode: 'Always',
+  })
   await writeFile(file, singleContext({ server, 'certificate-authority-data': btoa(ca) }, user))
   return file
 }
@@ -90,7 +94,7 @@ test('an exec plugin prompts in the window, can be canceled, and prompts again o
 }) => {
   await open({ kubeconfig: await writeKubeconfig(cluster.server, cluster.caPem) })
   await page.getByRole('row', { name: /^corp/ }).dblclick()
-  await expect(prompt(page).getByRole('link')).toHaveAttribute('href', link)
+  await expect(prompt(page).getByRole('link')).toHaveAttribute('href', loginUrl)
   await expect(prompt(page)).toContainText('<this device>')
   await expect(prompt(page).getByLabel('Response')).toBeFocused()
   await expectAccessible(page)

@@ -12,7 +12,7 @@ test.beforeAll(async () => {
   cluster = await startCluster()
   proxy = await startProxy(cluster)
   await cluster.load({ kind: 'configmaps', count: 300, namespace: 'load' })
-  await cluster.apply(hostile)
+  await cluster.apply(hostileConfigMap)
 })
 test.afterAll(async () => {
   await proxy?.stop()
@@ -21,10 +21,10 @@ test.afterAll(async () => {
 test.afterEach(() => proxy.clearFaults())
 
 /** The test cluster's row, as opposed to the sample cluster's. */
-const testCluster = (page: Page): Locator =>
+const testClusterRow = (page: Page): Locator =>
   page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /127\.0\.0\.1/ })
 
-const hostile = `
+const hostileConfigMap = `
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -40,7 +40,7 @@ data:
 
 test('marks a live list as stale during an outage, then recovers', async ({ page, open }) => {
   await open({ kubeconfig: proxy.kubeconfig })
-  await expect(testCluster(page)).toBeVisible()
+  await expect(testClusterRow(page)).toBeVisible()
   await page.keyboard.press('/')
   await page.keyboard.type('127.0.0.1')
   await page.keyboard.press('Enter')
@@ -64,7 +64,7 @@ test('marks a live list as stale during an outage, then recovers', async ({ page
 
 test('shows a single sign-in notice and retry button when credentials expire', async ({ page, open }) => {
   await open({ kubeconfig: proxy.kubeconfig })
-  await testCluster(page).dblclick()
+  await testClusterRow(page).dblclick()
   await openPods(page)
   await expect(page.getByRole('contentinfo')).toContainText('live')
   const faultId = await proxy.addFault({ action: 'status', status: 401 })
@@ -80,7 +80,7 @@ test('shows a single sign-in notice and retry button when credentials expire', a
 
 test('shows one outage banner in Webhooks', async ({ page, open }) => {
   await open({ kubeconfig: proxy.kubeconfig })
-  await testCluster(page).dblclick()
+  await testClusterRow(page).dblclick()
   await sidebar(page).getByRole('link', { name: 'Webhooks' }).click()
   await expect(page.getByRole('heading', { name: /^No .*webhooks/ })).toBeVisible()
   await proxy.addFault({ action: 'status', status: 401 })
@@ -92,7 +92,7 @@ test('shows one outage banner in Webhooks', async ({ page, open }) => {
 
 test('shows the verb, resource and scope of forbidden requests', async ({ page, open }) => {
   await open({ kubeconfig: cluster.userKubeconfig('viewer') })
-  await testCluster(page).dblclick()
+  await testClusterRow(page).dblclick()
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
   await openPods(page)
   await expect(page.getByRole('main')).toContainText(/list pods/i)
@@ -126,7 +126,7 @@ test('renders hostile cluster content as plain text', async ({ page, open }) => 
     throw new Error(`the page opened a dialog: ${dialog.message()}`)
   })
   await open({ kubeconfig: cluster.kubeconfig })
-  await testCluster(page).dblclick()
+  await testClusterRow(page).dblclick()
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
   const context = await page.evaluate(() => location.hash.split('/')[2] ?? '')
   const loadedContent = {
@@ -154,7 +154,7 @@ test('shows the history of an object that is changed and deleted externally', as
     '{apiVersion: v1, kind: ConfigMap, metadata: {name: app-config, namespace: default}, data: {step: "1"}}',
   )
   await open({ kubeconfig: cluster.kubeconfig })
-  await testCluster(page).dblclick()
+  await testClusterRow(page).dblclick()
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
   const context = await page.evaluate(() => location.hash.split('/')[2] ?? '')
   await page.evaluate(hash => {
@@ -175,7 +175,7 @@ test('shows data and the polling status behind nginx', async ({ page, open }) =>
   const gateway = await startGateway(cluster, 'nginx')
   try {
     await open({ kubeconfig: gateway.kubeconfig })
-    await testCluster(page).dblclick()
+    await testClusterRow(page).dblclick()
     const status = page.getByRole('contentinfo')
     for (const name of ['Overview', 'Policies', 'Webhooks', 'Deployments']) {
       await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name }).first().click()
@@ -197,7 +197,7 @@ test('hides menu items that the user has no permission to use', async ({ page, o
   await cluster.kubectl(['create', 'role', 'reader', '--verb=get,list,watch', '--resource=configmaps'])
   await cluster.kubectl(['create', 'rolebinding', 'reader', '--role=reader', '--user=team'])
   await open({ kubeconfig: cluster.userKubeconfig('team') })
-  await testCluster(page).dblclick()
+  await testClusterRow(page).dblclick()
   await goTo(page, 'l/core/v1/configmaps?ns=default')
   await page.getByRole('row', { name: /hostile/ }).click({ button: 'right' })
   await expect(page.getByRole('menuitem')).toHaveText([/^Open/, /^YAML/, 'Copy name', 'Who can access…'])
@@ -217,20 +217,20 @@ test('hides Create and Shell only where they are forbidden', async ({ page, open
   ])
     await cluster.kubectl(command.split(' '))
   await open({ kubeconfig: cluster.userKubeconfig('team') })
-  await testCluster(page).dblclick()
-  const create = page.getByRole('button', { name: 'Create', exact: true })
+  await testClusterRow(page).dblclick()
+  const createButton = page.getByRole('button', { name: 'Create', exact: true })
   await goTo(page, 'l/apps/v1/deployments?ns=default')
   await page.getByRole('row', { name: /denied/ }).click()
   const details = page.getByRole('complementary', { name: 'Row details' })
   await expect(details.getByRole('button')).toHaveText([/^Open/, /^YAML/, /^History/, /^Logs/])
-  await expect(create).toBeHidden()
+  await expect(createButton).toBeHidden()
   await goTo(page, 'l/core/v1/nodes')
   await expect(page.getByRole('heading', { name: 'No permission to list Nodes', exact: true })).toBeVisible()
-  await expect(create).toBeHidden()
+  await expect(createButton).toBeHidden()
   await goTo(page, 'l/apps/v1/deployments')
   await page.getByRole('row', { name: /denied/ }).click()
   await expect(details.getByRole('button', { name: /^Shell/ })).toBeHidden()
-  await expect(create).toBeVisible()
+  await expect(createButton).toBeVisible()
   await cluster.kubectl(['delete', 'clusterrolebinding', 'lister'])
 })
 
@@ -240,7 +240,7 @@ test('Summary shows a failing condition without scrolling at 1024×700', async (
   await cluster.kubectl(['set', 'serviceaccount', 'deployment', 'broken', 'missing'])
   await page.setViewportSize({ width: 1024, height: 700 })
   await open({ kubeconfig: cluster.kubeconfig })
-  await testCluster(page).dblclick()
+  await testClusterRow(page).dblclick()
   await goTo(page, 'o/apps/v1/deployments/default/broken/summary')
   const view = page.locator('[data-view-active]')
   await expect(view).toContainText(/"missing" not found.*Metrics unavailable/)
@@ -255,24 +255,24 @@ test('the Overview collapses forbidden kinds for a user with one namespace', asy
   await cluster.kubectl(['create', 'rolebinding', 'pod-reader', '--role=pod-reader', '--user=team'])
   await cluster.kubectl(['config', 'set-context', '--current', '--namespace=default'], { user: 'team' })
   await open({ kubeconfig: cluster.userKubeconfig('team') })
-  await testCluster(page).dblclick()
-  const access = page.getByRole('region', { name: 'Problems' })
-  const line = access.getByText('Your access is limited to default.')
-  await expect(line).toBeVisible()
-  await expect(access).not.toContainText('Not fully checked')
-  await expect(access.getByText(/^Forbidden:.*\bNode\b/)).toBeHidden()
-  await line.click()
-  await expect(access.getByText(/^Forbidden:.*\bNode\b/)).toBeVisible()
+  await testClusterRow(page).dblclick()
+  const problems = page.getByRole('region', { name: 'Problems' })
+  const accessNotice = problems.getByText('Your access is limited to default.')
+  await expect(accessNotice).toBeVisible()
+  await expect(problems).not.toContainText('Not fully checked')
+  await expect(problems.getByText(/^Forbidden:.*\bNode\b/)).toBeHidden()
+  await accessNotice.click()
+  await expect(problems.getByText(/^Forbidden:.*\bNode\b/)).toBeVisible()
   await expectAccessible(page)
 })
 
 test('shows a notice and negative ages if the local clock is an hour behind', async ({ page, open }) => {
-  const hour = 3_600_000
-  const lateClock = `const now = Date.now; Date.now = () => now() - ${hour}`
-  await page.addInitScript(lateClock)
-  const env = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(lateClock)}` }
+  const hourMs = 3_600_000
+  const clockSkewScript = `const now = Date.now; Date.now = () => now() - ${hourMs}`
+  await page.addInitScript(clockSkewScript)
+  const env = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(clockSkewScript)}` }
   await open({ kubeconfig: cluster.kubeconfig, env })
-  await testCluster(page).dblclick()
+  await testClusterRow(page).dblclick()
   await goTo(page, 'l/core/v1/configmaps?ns=default')
   await expect(page.getByRole('row', { name: /hostile/ })).toContainText(/-\d+m$/)
   await expect(page.locator('[data-view-active]')).toContainText("The API server's clock is 60m ahead")

@@ -65,17 +65,17 @@ test('resizes, exits, reopens and switches between shells with the keyboard', as
   await goToPod(page, 'solo')
   await page.keyboard.press('s')
   await expect(screen(page)).toContainText('#')
-  const sizes = dock(page).getByText(/^\d+ × \d+$/)
-  const [columns, rows] = ((await sizes.textContent()) ?? '').split(' × ')
+  const sizeLabel = dock(page).getByText(/^\d+ × \d+$/)
+  const [columns, rows] = ((await sizeLabel.textContent()) ?? '').split(' × ')
   await typeLine(page, 'stty size')
   await expect(screen(page)).toContainText(`${rows} ${columns}`)
   await expectAccessible(page)
 
   await page.keyboard.press('ControlOrMeta+Shift+M')
-  await expect(sizes).not.toHaveText(`${columns} × ${rows}`)
-  const larger = ((await sizes.textContent()) ?? '').split(' × ')[1]
+  await expect(sizeLabel).not.toHaveText(`${columns} × ${rows}`)
+  const maximizedRows = ((await sizeLabel.textContent()) ?? '').split(' × ')[1]
   await typeLine(page, 'clear; stty size')
-  await expect(screen(page)).toContainText(`${larger} ${columns}`)
+  await expect(screen(page)).toContainText(`${maximizedRows} ${columns}`)
   await page.keyboard.press('ControlOrMeta+Shift+M')
 
   await typeLine(page, 'exit 3')
@@ -88,8 +88,8 @@ test('resizes, exits, reopens and switches between shells with the keyboard', as
   await goToView(page)
   await goToPod(page, 'shop-0')
   await page.keyboard.press('s')
-  const choice = page.getByRole('dialog', { name: 'Open a shell in shop-0' })
-  await expect(choice).toContainText('Container')
+  const containerDialog = page.getByRole('dialog', { name: 'Open a shell in shop-0' })
+  await expect(containerDialog).toContainText('Container')
   await page.keyboard.press('Enter')
   await expect(dockTabs(page)).toHaveCount(2)
   await expect(screen(page)).toContainText('#')

@@ -106,8 +106,8 @@ test('applies documents in dependency order and retries one that a policy denied
   // The API server takes a moment to stop enforcing a deleted binding.
   await expect(async () => {
     await page.getByRole('button', { name: 'Retry failed' }).press('Enter')
-    const send = page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })
-    const isAccepted = await send.isEnabled()
+    const submitButton = page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })
+    const isAccepted = await submitButton.isEnabled()
     if (!isAccepted) await page.keyboard.press('Escape')
     expect(isAccepted).toBe(true)
   }).toPass()
@@ -149,7 +149,7 @@ test('edits one of 5,500 keys responsively, and reports missing permissions up f
   )
   await page.keyboard.press('Escape')
   await row.click({ button: 'right' })
-  const timed = async (id: string, maxMs: number, action: () => Promise<void>, text: string) => {
+  const measureStep = async (id: string, maxMs: number, action: () => Promise<void>, text: string) => {
     const start = performance.now()
     await action()
     await page.waitForFunction(
@@ -159,15 +159,20 @@ test('edits one of 5,500 keys responsively, and reports missing permissions up f
     const elapsedMs = Math.round(performance.now() - start)
     reportBudget(`keys5500.${id}`, elapsedMs, 'ms', maxMs)
   }
-  await timed('open', 2000, () => page.getByRole('menuitem', { name: 'Edit keys…' }).press('Enter'), 'key-0')
+  await measureStep(
+    'open',
+    2000,
+    () => page.getByRole('menuitem', { name: 'Edit keys…' }).press('Enter'),
+    'key-0',
+  )
   expect(await page.getByRole('option').count()).toBeLessThan(40)
-  await timed('filter', 1000, () => page.getByLabel('Filter keys').fill('5499'), '1 of 5,500')
+  await measureStep('filter', 1000, () => page.getByLabel('Filter keys').fill('5499'), '1 of 5,500')
   await page.getByRole('option').click()
   await page.getByRole('button', { name: 'Reveal and edit' }).click()
   await page.getByLabel('Value of key-5499').fill('changed')
   await page.keyboard.press('Escape')
   await expect(page.getByRole('dialog')).toContainText('Select Cancel to discard them')
-  await timed('review', 8000, () => page.keyboard.press('Control+Enter'), 'Apply to')
+  await measureStep('review', 8000, () => page.keyboard.press('Control+Enter'), 'Apply to')
   await page.getByRole('button', { name: /^Apply to/ }).click()
   await expect(page.getByRole('list', { name: 'Results' })).toContainText('done')
   const { stdout } = await cluster.kubectl(['get', 'configmap', 'many', '-o', 'json'])
@@ -213,7 +218,7 @@ test('edits, resolves conflicts, applies and undoes on an object that changes ev
   }
   const ticker = { method: { type: 'apply', manager: 'ticker', force: false } } as const
   let isStopped = false
-  const ticking = (async () => {
+  const updateLoop = (async () => {
     for (let tick = 0; !isStopped; tick++) {
       // This apply would conflict if the edit ever reverted or took ownership of its field.
       expect((await otherClient.write(configMap('busy', `tick: t${tick}`), ticker)).phase).toBe('done')
@@ -256,7 +261,7 @@ test('edits, resolves conflicts, applies and undoes on an object that changes ev
     expect((await otherClient.get(ref)).data).toMatchObject({ first: 'old' })
   } finally {
     isStopped = true
-    await ticking.finally(() => otherClient.stop())
+    await updateLoop.finally(() => otherClient.stop())
   }
 })
 
@@ -265,8 +270,11 @@ test('cancels and resumes 500 documents, and requires typed confirmation to undo
 }, async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
   await connect(page)
-  const maps = Array.from({ length: 499 }, (_, index) => configMap(`many-${index}`, 'a: b', 'many'))
-  await applyYaml(page, [...maps, 'apiVersion: v1\nkind: Namespace\nmetadata: {name: many}\n'].join('---\n'))
+  const configMaps = Array.from({ length: 499 }, (_, index) => configMap(`many-${index}`, 'a: b', 'many'))
+  await applyYaml(
+    page,
+    [...configMaps, 'apiVersion: v1\nkind: Namespace\nmetadata: {name: many}\n'].join('---\n'),
+  )
   await page.keyboard.press('Control+s')
   const review = page.getByRole('dialog')
   await expect(review).toContainText('500 of 500 requests selected')
@@ -277,11 +285,11 @@ test('cancels and resumes 500 documents, and requires typed confirmation to undo
   await expect(page.getByText(/The draft is kept until it is fully applied/)).toBeVisible()
   await writes.getByRole('button', { name: 'Resume' }).press('Enter')
   await writes.getByRole('button', { name: 'Undo all 500…' }).press('Enter')
-  const send = review.getByRole('button', { name: /^Delete from/ })
+  const submitButton = review.getByRole('button', { name: /^Delete from/ })
   await review.getByRole('textbox', { name: 'Type many to confirm' }).fill('man')
-  await expect(send).toBeDisabled()
+  await expect(submitButton).toBeDisabled()
   await page.keyboard.type('y')
-  await expect(send).toBeEnabled()
+  await expect(submitButton).toBeEnabled()
 })
 
 test("changes a Job's image by deleting and recreating it, then restores focus to the view", async ({

@@ -1,7 +1,7 @@
 import { expect, test } from '../fixtures.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
 
-const screen = `<!doctype html><html lang="en" style="color-scheme: light dark"><title>Pods</title>
+const accessibleHtml = `<!doctype html><html lang="en" style="color-scheme: light dark"><title>Pods</title>
   <body style="background: white; color: black"><main><h1>Pods</h1>
   <div style="margin: 0"><p style="padding: 0">Running</p></div><button>Delete</button>
   <nav aria-label="Pages">First</nav></main>`
@@ -19,10 +19,10 @@ const violations = [
 ] as const
 
 test('detects violations added to a screen that previously passed', async ({ page }) => {
-  await page.setContent(screen)
+  await page.setContent(accessibleHtml)
   await expectAccessibleInBothThemes(page)
   for (const [rule, before, after] of violations) {
-    await page.setContent(screen.replace(before, after))
+    await page.setContent(accessibleHtml.replace(before, after))
     await expect(expectAccessibleInBothThemes(page), after).rejects.toThrow(rule)
   }
 })

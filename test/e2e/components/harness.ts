@@ -12,14 +12,14 @@ import { test as base, expect } from '../fixtures.ts'
 import { collectPageErrors } from '../pageErrors.ts'
 import type { RenderArgs } from './page.tsx'
 
-const renderer = join(import.meta.dirname, '../../../renderer')
+const rendererDir = join(import.meta.dirname, '../../../renderer')
 
 async function bundle(outdir: string): Promise<void> {
   const { build } = await import('esbuild')
   await build({
     entryPoints: {
       page: join(import.meta.dirname, 'page.tsx'),
-      'layout.worker': join(renderer, 'components/graph/layout/layout.worker.ts'),
+      'layout.worker': join(rendererDir, 'components/graph/layout/layout.worker.ts'),
     },
     outdir,
     bundle: true,
@@ -29,8 +29,8 @@ async function bundle(outdir: string): Promise<void> {
     jsxImportSource: '#jsx',
     loader: { '.woff2': 'file' },
   })
-  await copyFile(join(renderer, 'icon.svg'), join(outdir, 'icon.svg'))
-  const html = await readFile(join(renderer, 'index.html'), 'utf8')
+  await copyFile(join(rendererDir, 'icon.svg'), join(outdir, 'icon.svg'))
+  const html = await readFile(join(rendererDir, 'index.html'), 'utf8')
   const head = '<link rel="stylesheet" href="./page.css" /></head>'
   await writeFile(join(outdir, 'index.html'), html.replace('index.tsx', 'page.js').replace('</head>', head))
 }
@@ -55,12 +55,12 @@ async function openPage(profile: BrowserContext): Promise<{ page: Page; pageErro
 }
 
 /** Not a worker fixture, because Playwright would start another worker and browser for it. */
-let shared: ReturnType<typeof openPage> | undefined
+let sharedPage: ReturnType<typeof openPage> | undefined
 
 export const test = base.extend<{ readonly render: (...args: RenderArgs) => Promise<void> }>({
   page: async ({ profile, viewport }, use) => {
-    shared ??= openPage(profile)
-    const { page, pageErrors } = await shared
+    sharedPage ??= openPage(profile)
+    const { page, pageErrors } = await sharedPage
     if (viewport !== null) await page.setViewportSize(viewport)
     await page.emulateMedia({ colorScheme: 'light' })
     await use(page)

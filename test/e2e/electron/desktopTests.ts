@@ -6,7 +6,7 @@ import { expect, type Page, test } from '@playwright/test'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import type { Desktop, DesktopOptions, StartDesktop } from '../../electron/desktop.ts'
 import { isolatedEnv } from '../../support/cli.ts'
-import { savedSettings } from '../app.ts'
+import { readSavedSettings } from '../app.ts'
 import { keepTab, openPods } from '../navigation.ts'
 
 const screenshotDir = join(import.meta.dirname, '../../../test-results/electron')
@@ -54,17 +54,17 @@ function isEnabled(desktop: Desktop, id: string): Promise<boolean> {
   )
 }
 
-const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' }).getByRole('row')
+const podRows = (page: Page) => page.getByRole('grid', { name: 'Pods' }).getByRole('row')
 
 async function expectSampleShown(page: Page): Promise<void> {
   await openPods(page)
-  await expect(pods(page).nth(3)).toBeVisible()
+  await expect(podRows(page).nth(3)).toBeVisible()
 }
 
-export async function quitCleanly(desktop: Desktop, expected: readonly RegExp[] = []): Promise<void> {
+export async function quitCleanly(desktop: Desktop, expectedErrors: readonly RegExp[] = []): Promise<void> {
   const { leaks, errors } = await desktop.quit()
   expect(leaks).toEqual([])
-  expect(errors.filter(error => !expected.some(pattern => pattern.test(error)))).toEqual([])
+  expect(errors.filter(error => !expectedErrors.some(pattern => pattern.test(error)))).toEqual([])
 }
 
 export async function withKubeconfig(context: string, server: string): Promise<DesktopOptions> {
@@ -169,31 +169,31 @@ async function testMenuCommands(start: StartDesktop): Promise<void> {
   await expect(page.getByRole('grid', { name: 'Contexts' })).toBeVisible()
   await expect(page.getByRole('dialog')).toHaveCount(0)
 
-  const added = join(desktop.home, 'other.kubeconfig')
-  await writeFile(added, kubeconfig('other-cluster', 'https://127.0.0.1:1'))
+  const kubeconfigPath = join(desktop.home, 'other.kubeconfig')
+  await writeFile(kubeconfigPath, kubeconfig('other-cluster', 'https://127.0.0.1:1'))
   await desktop.evaluate(({ dialog }, path) => {
     dialog.showMessageBox = async () => ({ response: 0, checkboxChecked: false })
     dialog.showOpenDialog = async () => ({ canceled: false, filePaths: [path] })
-  }, added)
+  }, kubeconfigPath)
   await clickMenuItem(desktop, 'openKubeconfig')
   await expect(page.getByRole('row', { name: /other-cluster/ })).toBeVisible()
   await quitCleanly(desktop)
 }
 
 async function testExternalLinks(start: StartDesktop): Promise<void> {
-  const rejecting = await startRejectingServer()
-  const options = await withKubeconfig('payments', rejecting.server)
+  const apiServer = await startRejectingServer()
+  const options = await withKubeconfig('payments', apiServer.server)
   const link = 'gatehouse://c/payments/l/apps/v1/deployments?ns=shop'
   const desktop = await start({ ...options, args: [link] })
   const { page } = desktop
   const dialog = page.getByRole('dialog', { name: 'Open context from link?' })
   await expect(dialog).toContainText('payments')
-  await expect(dialog).toContainText(rejecting.server)
+  await expect(dialog).toContainText(apiServer.server)
   await expect(dialog).toContainText('deployments in shop')
   await page.screenshot({ path: join(screenshotDir, 'link.png') })
   await dialog.getByRole('button', { name: 'Cancel' }).click()
   await expect(dialog).toHaveCount(0)
-  expect(rejecting.connections()).toBe(0)
+  expect(apiServer.connections()).toBe(0)
 
   await openUrl(desktop, 'gatehouse://c/missing-context/policies')
   await expect(page.getByRole('dialog', { name: 'Cannot open link' })).toContainText('missing-context')
@@ -207,7 +207,7 @@ async function testExternalLinks(start: StartDesktop): Promise<void> {
 
   await openUrl(desktop, link)
   await dialog.getByRole('button', { name: 'Open payments' }).click()
-  await expect.poll(() => rejecting.connections()).toBeGreaterThan(0)
+  await expect.poll(() => apiServer.connections()).toBeGreaterThan(0)
   await expect(page.getByRole('main')).toContainText('Cannot connect to payments')
   // The context is now open, so the next link needs no confirmation.
   await openUrl(desktop, 'gatehouse://c/payments/webhooks')
@@ -216,18 +216,18 @@ async function testExternalLinks(start: StartDesktop): Promise<void> {
 
   await test.step('reconnects immediately on resume, and throttles repeated resume events', async () => {
     // The backoff grows with each retry, so the next connection is caused by the resume event.
-    const attempted = rejecting.connections()
-    await expect.poll(() => rejecting.connections()).toBeGreaterThan(attempted)
-    const before = rejecting.connections()
+    const initialConnections = apiServer.connections()
+    await expect.poll(() => apiServer.connections()).toBeGreaterThan(initialConnections)
+    const connectionsBeforeResume = apiServer.connections()
     await desktop.evaluate(({ powerMonitor }) => {
       for (let index = 0; index < 20; index++) powerMonitor.emit('resume')
       powerMonitor.emit('unlock-screen')
     }, null)
-    await expect.poll(() => rejecting.connections()).toBeGreaterThan(before)
-    expect(rejecting.connections() - before).toBeLessThan(12)
+    await expect.poll(() => apiServer.connections()).toBeGreaterThan(connectionsBeforeResume)
+    expect(apiServer.connections() - connectionsBeforeResume).toBeLessThan(12)
   })
   await quitCleanly(desktop)
-  rejecting.close()
+  apiServer.close()
 }
 
 async function testSecondInstance(start: StartDesktop): Promise<void> {
@@ -296,8 +296,8 @@ async function testWindowRestore(start: StartDesktop): Promise<void> {
       return { bounds: window?.getNormalBounds(), isMaximized: window?.isMaximized() }
     }, null)
   await expect.poll(windowState).toEqual({ bounds, isMaximized })
-  const other = await second.nextWindow(() => clickMenuItem(second, 'newWindow'))
-  await expectSampleShown(other)
+  const newWindow = await second.nextWindow(() => clickMenuItem(second, 'newWindow'))
+  await expectSampleShown(newWindow)
   await quitCleanly(second)
 }
 
@@ -306,7 +306,7 @@ async function testIsolation(start: StartDesktop): Promise<void> {
   const { page } = desktop
   await expectSampleShown(page)
   const before = page.url()
-  const other = await startRejectingServer()
+  const externalServer = await startRejectingServer()
   const results = await page.evaluate(async externalUrl => {
     const attempt = async (run: () => unknown) => {
       try {
@@ -344,7 +344,7 @@ async function testIsolation(start: StartDesktop): Promise<void> {
       camera: await permission('camera'),
       clipboardRead: await attempt(() => navigator.clipboard.readText()),
     }
-  }, `${other.server}/`)
+  }, `${externalServer.server}/`)
   expect(results).toEqual({
     opened: 'null',
     fetched: 'TypeError',
@@ -359,7 +359,7 @@ async function testIsolation(start: StartDesktop): Promise<void> {
   // This takes several round trips to the main process, which a navigation would not survive.
   await expectResponsive(page)
   expect(await desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().length, null)).toBe(1)
-  other.close()
+  externalServer.close()
   // Only the blocked attempts may be logged.
   await quitCleanly(desktop, [
     /Content Security Policy|Refused to|https:\/\/127\.0\.0\.1|ERR_BLOCKED|ERR_ABORTED/,
@@ -368,13 +368,13 @@ async function testIsolation(start: StartDesktop): Promise<void> {
 
 /** Asserts that the page's existing subscriptions still work. */
 async function expectResponsive(page: Page): Promise<void> {
-  await expect(pods(page).nth(3)).toBeVisible()
+  await expect(podRows(page).nth(3)).toBeVisible()
   const filter = page.getByRole('textbox', { name: 'Filter Pods' })
   // Filtering uses the existing stream to the main process.
   await filter.fill('no-such-pod')
-  await expect(pods(page).nth(1)).toBeHidden()
+  await expect(podRows(page).nth(1)).toBeHidden()
   await filter.fill('')
-  await expect(pods(page).nth(3)).toBeVisible()
+  await expect(podRows(page).nth(3)).toBeVisible()
 }
 
 async function testCrashRecovery(start: StartDesktop): Promise<void> {
@@ -382,7 +382,7 @@ async function testCrashRecovery(start: StartDesktop): Promise<void> {
   await expectSampleShown(desktop.page)
   await desktop.page.getByRole('link', { name: 'Webhooks' }).click()
   await expect(desktop.page.getByRole('grid', { name: 'Webhooks in call order' })).toBeVisible()
-  await expect.poll(() => savedSettings({ dataFolder: desktop.home })).toContain('/webhooks')
+  await expect.poll(() => readSavedSettings({ dataFolder: desktop.home })).toContain('/webhooks')
   await stubMessageBoxes(desktop, 0)
   await desktop.evaluate(({ BrowserWindow }) => {
     BrowserWindow.getAllWindows()[0]?.webContents.forcefullyCrashRenderer()

@@ -37,7 +37,10 @@ test.describe('Electron mock', () => {
         desktop.evaluate(({ app }) => void app.on('gpu-info-update', () => undefined), null),
       ).rejects.toThrow(/never emits “gpu-info-update” of app/)
       await expect(
-        desktop.evaluate(({ Menu }) => void Menu.buildFromTemplate([{ role: 'unknownRole' as 'quit' }]), null),
+        desktop.evaluate(
+          ({ Menu }) => void Menu.buildFromTemplate([{ role: 'unknownRole' as 'quit' }]),
+          null,
+        ),
       ).rejects.toThrow(/no role “unknownRole”/)
       await expect(
         desktop.evaluate(({ dialog }) => dialog.showMessageBox({ message: 'not stubbed' }), null),

@@ -33,9 +33,9 @@ test('configures the native menus and dialogs', async () => {
   await test.step('the Theme menu marks the current theme', async () => {
     await clickMenuItem(desktop, 'themeLight')
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
-    const checked = () =>
+    const isChecked = () =>
       desktop.evaluate(({ Menu }) => Menu.getApplicationMenu()?.getMenuItemById('themeLight')?.checked, null)
-    await poll(checked).toBe(true)
+    await poll(isChecked).toBe(true)
   })
 
   await test.step('About shows the version', async () => {
@@ -52,7 +52,7 @@ test('configures the native menus and dialogs', async () => {
   })
 
   await test.step('copied links use the gatehouse:// scheme', async () => {
-    const copied = await page.evaluateHandle(() => {
+    const copiedTexts = await page.evaluateHandle(() => {
       const texts: string[] = []
       navigator.clipboard.writeText = async text => void texts.push(text)
       return texts
@@ -63,7 +63,7 @@ test('configures the native menus and dialogs', async () => {
     await clickMenuItem(desktop, 'contexts')
     await page.getByRole('row', { name: /Sample cluster/ }).click({ button: 'right' })
     await page.getByRole('menuitem', { name: 'Copy link' }).click()
-    await poll(() => copied.jsonValue()).toEqual([
+    await poll(() => copiedTexts.jsonValue()).toEqual([
       expect.stringMatching(/^gatehouse:\/\/c\/.*pods/),
       expect.stringMatching(/^gatehouse:\/\/c\//),
     ])

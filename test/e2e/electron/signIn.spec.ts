@@ -11,8 +11,8 @@ test("uses the login shell's variables and opens only links printed by the crede
   test.skip(process.platform === 'win32', 'Windows has no login shell')
   const home = await mkdtemp(join(tmpdir(), 'gatehouse-login-'))
   const server = await new TestServer().listen()
-  const login = `http://127.0.0.1:${server.port}`
-  const user = execUser(`echo "Open ${login}/$AWS_PROFILE" >&2; read code`)
+  const loginUrl = `http://127.0.0.1:${server.port}`
+  const user = execUser(`echo "Open ${loginUrl}/$AWS_PROFILE" >&2; read code`)
   await writeFile(
     join(home, 'corp.yaml'),
     singleContext({ server: `https://127.0.0.1:${server.port}` }, user),
@@ -25,17 +25,17 @@ test("uses the login shell's variables and opens only links printed by the crede
       Object.assign(shell, { opened, openExternal: async (url: string) => opened.push(url) })
     }, null)
     const { page } = desktop
-    const other = await desktop.nextWindow(() => clickMenuItem(desktop, 'newWindow'))
-    await expect(other.getByRole('row', { name: /^corp/ })).toBeVisible()
+    const otherWindow = await desktop.nextWindow(() => clickMenuItem(desktop, 'newWindow'))
+    await expect(otherWindow.getByRole('row', { name: /^corp/ })).toBeVisible()
     await page.getByRole('row', { name: /^corp/ }).dblclick()
     const link = page.getByRole('dialog').getByRole('link')
     await link.waitFor()
-    await page.evaluate(url => void window.open(url), `${login}/other`)
+    await page.evaluate(url => void window.open(url), `${loginUrl}/other`)
     await link.click()
     await expect
       .poll(() => desktop.evaluate(({ shell }) => Reflect.get(shell, 'opened'), null))
-      .toEqual([`${login}/staging`])
-    await expect(other.getByRole('dialog')).toHaveCount(0)
+      .toEqual([`${loginUrl}/staging`])
+    await expect(otherWindow.getByRole('dialog')).toHaveCount(0)
   } finally {
     await desktop.quit()
     await server.close()

@@ -23,13 +23,13 @@ async function installApp(): Promise<{ home: string; appImage: string; start(): 
   const appImage = join(home, 'gatehouse.AppImage')
   await writeFile(appImage, 'old version')
   await mkdir(join(home, 'resources'))
-  const packaged = {
+  const packagedEnv = {
     ...env,
     MOCK_ELECTRON_RESOURCES: join(home, 'resources'),
     APPIMAGE: appImage,
     SHELL: '/bin/sh',
   }
-  return { home, appImage, start: () => startOnMock({ home, env: packaged }) }
+  return { home, appImage, start: () => startOnMock({ home, env: packagedEnv }) }
 }
 
 test('a build without a feed offers the CLI but no update check', async () => {
@@ -57,24 +57,24 @@ test('checks, downloads and installs only with consent', async () => {
   const config = { provider: 'generic', url: `http://127.0.0.1:${feed.port}`, updaterCacheDirName: 'updates' }
   await writeFile(join(home, 'resources/app-update.yml'), JSON.stringify(config))
   const desktop = await start()
-  const check = async (button: number, message: RegExp): Promise<void> => {
-    await stubMessageBoxes(desktop, button)
+  const checkForUpdates = async (buttonIndex: number, message: RegExp): Promise<void> => {
+    await stubMessageBoxes(desktop, buttonIndex)
     await clickMenuItem(desktop, 'checkForUpdates')
     await expect.poll(async () => (await getMessageBoxes(desktop)).at(-1)?.message).toMatch(message)
   }
   await expect(desktop.page.getByRole('row', { name: /idle/ })).toBeVisible()
   expect(feed.connections).toBe(0)
 
-  await check(0, /Update failed/)
+  await checkForUpdates(0, /Update failed/)
   publish('0.0.1', release)
-  await check(0, /is up to date/)
+  await checkForUpdates(0, /is up to date/)
   publish('99.0.0', 'corrupted')
-  await check(0, /99.0.0 is available/)
+  await checkForUpdates(0, /99.0.0 is available/)
   expect(feed.requests.map(request => request.headers['x-user-staging-id'])).toEqual(['none', 'none', 'none'])
-  await check(1, /Update failed/)
+  await checkForUpdates(1, /Update failed/)
   expect((await getMessageBoxes(desktop)).at(-1)?.detail).toContain('checksum mismatch')
   publish('99.0.0', release)
-  await check(1, /will be installed when you quit/)
+  await checkForUpdates(1, /will be installed when you quit/)
   await clickMenuItem(desktop, 'checkAtStartup')
   await quitCleanly(desktop)
   expect(await readFile(appImage, 'utf8')).toBe(release)

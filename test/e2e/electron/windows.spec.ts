@@ -24,7 +24,7 @@ test.skip(process.platform === 'win32', 'the mock can simulate another OS only o
 
 const terminal = (page: Page) => page.locator('[data-terminal]')
 const tabTitles = (page: Page) => openTabs(page).getByRole('link')
-const openCorp = (page: Page) => page.getByRole('row', { name: /^corp/ }).dblclick()
+const openCorpContext = (page: Page) => page.getByRole('row', { name: /^corp/ }).dblclick()
 
 const getWindows = (desktop: Desktop) =>
   desktop.evaluate(
@@ -67,7 +67,7 @@ test('Linux: opens, uses and restores two windows on a small Wayland screen', as
   const desktop = await startOnMock({ home: cluster.home, env })
   const first = desktop.page
   await expect.poll(() => getWindows(desktop)).toMatchObject([{ isVisible: true, width: 1280, height: 672 }])
-  await openCorp(first)
+  await openCorpContext(first)
   await testZoomShortcuts(desktop)
   await openShell(first)
   await testTerminalLink(desktop, cluster.link)
@@ -77,12 +77,12 @@ test('Linux: opens, uses and restores two windows on a small Wayland screen', as
 
   await test.step('each window saves its own tabs for the same context', async () => {
     const file = join(settingsFolder(isolatedEnv(cluster.home), 'linux'), 'settings.json')
-    const saved = async () => {
+    const readSavedTabs = async () => {
       const { tabs, windows } = JSON.parse(await readFile(file, 'utf8'))
       return [tabs, windows[1]?.tabs].map(value => JSON.stringify(value))
     }
     await expect
-      .poll(saved)
+      .poll(readSavedTabs)
       .toEqual([expect.stringContaining('/webhooks'), expect.stringContaining('/policies')])
     await stubMessageBoxes(desktop, 0)
     await goToView(first, 'Control')
@@ -168,7 +168,7 @@ async function testWindowRestore(desktop: Desktop): Promise<void> {
   await expect.poll(() => pages().length).toBe(2)
   const titles: (string | null)[] = []
   for (const page of pages()) {
-    await openCorp(page)
+    await openCorpContext(page)
     await expect(tabTitles(page)).toHaveCount(1)
     titles.push(await tabTitles(page).textContent())
   }
@@ -197,7 +197,7 @@ test('macOS: handles terminal shortcuts and keeps running without a window', asy
     await expect.poll(() => getWindows(desktop)).toEqual([])
   }
   let { page } = desktop
-  await openCorp(page)
+  await openCorpContext(page)
   await openShell(page)
 
   await test.step('⌘⇧C in a terminal does not leave the view', async () => {

@@ -25,7 +25,7 @@ export async function startHostileCluster(objects = hostileObjects()): Promise<H
   const server = createSnapshotServer(store, { versionSuffix: `hostile${attacks.bidiOverride}` })
   const socketPath = join(folder, 's')
   await server.listen(socketPath)
-  const forwarder = await forward(socketPath)
+  const forwarder = await startForwarder(socketPath)
   const name = `hostile ${attacks.bidiOverride} ${attacks.image}`
   const withName = (value: object): object => ({ name, ...value })
   const kubeconfig = join(folder, 'config')
@@ -58,7 +58,7 @@ interface Forwarder {
 }
 
 /** Forwards a TCP port to the socket, because the in-memory server does not listen on TCP. */
-async function forward(socketPath: string): Promise<Forwarder> {
+async function startForwarder(socketPath: string): Promise<Forwarder> {
   const sockets = new Set<Socket>()
   const listener = createServer(client => {
     const server = connect(socketPath)

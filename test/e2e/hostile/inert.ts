@@ -77,8 +77,8 @@ export async function expectInert(page: Page, label: string): Promise<void> {
   expect.soft(await findInjectedElements(page), `${label}: markup`).toEqual([])
   expect.soft(await findInvisibleCharacters(page), `${label}: hidden characters`).toEqual([])
   expect.soft(await getMaxTextLength(page), `${label}: longest text`).toBeLessThan(maxTextLength)
-  const polluted = await page.evaluate(() =>
+  const pollutedKeys = await page.evaluate(() =>
     Object.keys(Object.prototype).concat(Object.keys(Array.prototype)),
   )
-  expect.soft(polluted, `${label}: prototype`).toEqual([])
+  expect.soft(pollutedKeys, `${label}: prototype`).toEqual([])
 }

@@ -9,8 +9,8 @@ export interface ResourceEntry {
 }
 
 const combinedAttacks = allAttacks.join(' ')
-const created = '2026-01-01T00:00:00Z'
-let count = 0
+const createdAt = '2026-01-01T00:00:00Z'
+let uidCounter = 0
 
 interface ObjectIdentity {
   readonly apiVersion: string
@@ -25,15 +25,15 @@ function createEntry(
   fields: Readonly<Record<string, unknown>>,
   metadata: object = {},
 ): ResourceEntry {
-  count += 1
+  uidCounter += 1
   const object = {
     apiVersion: identity.apiVersion,
     kind: identity.kind,
     metadata: {
       name: identity.name,
       ...(identity.namespace === undefined ? {} : { namespace: identity.namespace }),
-      uid: `${attacks.image}-${count}`,
-      creationTimestamp: created,
+      uid: `${attacks.image}-${uidCounter}`,
+      creationTimestamp: createdAt,
       labels: hostileMap(attacks.svg),
       annotations: { ...hostileMap(combinedAttacks), 'deployment.kubernetes.io/revision': attacks.script },
       finalizers: [attacks.image],
@@ -42,7 +42,7 @@ function createEntry(
           manager: combinedAttacks,
           operation: 'Update',
           apiVersion: identity.apiVersion,
-          time: created,
+          time: createdAt,
           fieldsType: 'FieldsV1',
           fieldsV1: {
             'f:metadata': { 'f:labels': { [`f:${attacks.bidiOverride}`]: {}, 'f:__proto__': {} } },
@@ -65,7 +65,7 @@ const configMap = (name: string, data: object, metadata: object = {}): ResourceE
     metadata,
   )
 
-function nested(depth: number): object {
+function nestedObject(depth: number): object {
   let value: object = { end: attacks.image }
   for (let level = 0; level < depth; level++) value = { [level % 2 === 0 ? 'a' : '__proto__x']: value }
   return value
@@ -112,7 +112,7 @@ function pods(): readonly ResourceEntry[] {
               status: 'False',
               reason: attacks.svg,
               message: combinedAttacks,
-              lastTransitionTime: created,
+              lastTransitionTime: createdAt,
             },
           ],
           containerStatuses: [
@@ -211,15 +211,15 @@ function workloads(): readonly ResourceEntry[] {
         namespace,
         uid: 'deployment',
       },
-      firstTimestamp: created,
-      lastTimestamp: created,
+      firstTimestamp: createdAt,
+      lastTimestamp: createdAt,
       count: 3,
     },
   )
   return [deployment, ...replicaSets, event]
 }
 
-const admission = 'admissionregistration.k8s.io/v1'
+const admissionApiVersion = 'admissionregistration.k8s.io/v1'
 const rules = [
   {
     apiGroups: [combinedAttacks],
@@ -250,7 +250,7 @@ function admissionObjects(): readonly ResourceEntry[] {
   })
   const configuration = (kind: string, resource: string): ResourceEntry =>
     createEntry(
-      { apiVersion: admission, kind, resource, name: attacks.bidiOverride },
+      { apiVersion: admissionApiVersion, kind, resource, name: attacks.bidiOverride },
       {
         webhooks: [
           webhook(attacks.image, { url: attacks.link, caBundle: attacks.script }),
@@ -264,7 +264,7 @@ function admissionObjects(): readonly ResourceEntry[] {
     )
   const policy = createEntry(
     {
-      apiVersion: admission,
+      apiVersion: admissionApiVersion,
       kind: 'ValidatingAdmissionPolicy',
       resource: 'validatingadmissionpolicies',
       name: attacks.bidiOverride,
@@ -293,7 +293,7 @@ function admissionObjects(): readonly ResourceEntry[] {
   )
   const binding = createEntry(
     {
-      apiVersion: admission,
+      apiVersion: admissionApiVersion,
       kind: 'ValidatingAdmissionPolicyBinding',
       resource: 'validatingadmissionpolicybindings',
       name: attacks.svg,
@@ -326,7 +326,7 @@ function oversizedObjects(): readonly ResourceEntry[] {
     status: 'False',
     reason: megabyteString,
     message: megabyteString,
-    lastTransitionTime: created,
+    lastTransitionTime: createdAt,
   }
   return [
     createEntry(
@@ -358,7 +358,7 @@ export function hostileObjects(): readonly ResourceEntry[] {
     ...allAttacks.map(name => configMap(name, hostileMap(name))),
     configMap('crowded', manyKeys),
     configMap('mega', { value: megabyteString }, { annotations: { mega: megabyteString } }),
-    configMap('nested', nested(2000)),
+    configMap('nested', nestedObject(2000)),
     ...oversizedObjects(),
     configMap(
       'many-labels',

@@ -14,18 +14,18 @@ const labels = [
 /** Fails if the text reaches beyond an element that clips it. */
 async function expectUnclipped(text: Locator): Promise<void> {
   await expect(text).toBeVisible()
-  const clipping = await text.evaluate(element => {
+  const clippingClassName = await text.evaluate(element => {
     const range = document.createRange()
     range.selectNodeContents(element)
     const { left, right } = range.getBoundingClientRect()
-    for (let box: Element | null = element; box !== null; box = box.parentElement) {
-      const edges = box.getBoundingClientRect()
-      const isOutside = left < edges.left - 1 || right > edges.right + 1
-      if (isOutside && getComputedStyle(box).overflowX !== 'visible') return box.className
+    for (let ancestor: Element | null = element; ancestor !== null; ancestor = ancestor.parentElement) {
+      const bounds = ancestor.getBoundingClientRect()
+      const isOutside = left < bounds.left - 1 || right > bounds.right + 1
+      if (isOutside && getComputedStyle(ancestor).overflowX !== 'visible') return ancestor.className
     }
     return null
   })
-  expect(clipping).toBeNull()
+  expect(clippingClassName).toBeNull()
 }
 
 test('distinguishes contexts with similar cloud provider names', async ({ page, platform, openOverview }) => {
@@ -49,9 +49,11 @@ test('distinguishes contexts with similar cloud provider names', async ({ page, 
       for (const line of label.split(' · ')) await expectUnclipped(topBar.getByTitle(name).getByText(line))
       await expectUnclipped(page.getByRole('contentinfo').getByText(label, { exact: true }))
       await expect(tiles).toContainText(['P1', 'P2', 'PS', 'PT'].slice(0, index + 1))
-      const next = await tiles.evaluateAll(all => all.map(tile => tile.dataset.contextColor))
-      expect(next.slice(0, -1)).toEqual(colors)
-      colors = next
+      const currentColors = await tiles.evaluateAll(elements =>
+        elements.map(tile => tile.dataset.contextColor),
+      )
+      expect(currentColors.slice(0, -1)).toEqual(colors)
+      colors = currentColors
     }
     expect(new Set(colors).size).toBe(4)
   })
@@ -59,10 +61,10 @@ test('distinguishes contexts with similar cloud provider names', async ({ page, 
   await test.step('finds an object without its kind or cluster in three actions', async () => {
     await page.keyboard.press('ControlOrMeta+k')
     await dialog.getByRole('combobox').fill('frontend-external')
-    const hit = (label: string): Locator =>
+    const searchResult = (label: string): Locator =>
       dialog.getByRole('option', { name: /^frontend-external Service/ }).getByText(label)
-    for (const label of labels) await expectUnclipped(hit(label))
-    await hit(labels[1]).click()
+    for (const label of labels) await expectUnclipped(searchResult(label))
+    await searchResult(labels[1]).click()
     await expect(view.getByRole('heading', { name: 'frontend-external' })).toBeVisible()
     await expect(page).toHaveTitle(`${labels[1]} — Gatehouse`)
   })

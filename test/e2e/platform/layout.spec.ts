@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test'
 import { routes } from '#renderer/routing/routes.ts'
 import { pathOf } from '../../support/platform/api.ts'
-import { admission, object, rule } from '../../support/platform/objects.ts'
+import { admissionApiVersion, object, rule } from '../../support/platform/objects.ts'
 import { findLayoutProblems } from '../layoutProblems.ts'
 import { goTo, runCommand, sidebar } from '../navigation.ts'
 import { expect, test } from '../platform.ts'
@@ -13,7 +13,7 @@ const sizes = [
   { width: 1024, height: 700 },
 ] as const
 const longName = 'payments-reconciliation-worker-settings-us-east-1-5f7d8c9b6d'
-const terminating = object(
+const terminatingConfigMap = object(
   'v1',
   'ConfigMap',
   `default/${longName}`,
@@ -26,19 +26,19 @@ const brokenServices = [longName, 'legacy'].map(name =>
 )
 /** An audit-only policy, so that Violations has rows. */
 const auditPolicy = [
-  object(admission, 'ValidatingAdmissionPolicy', longName, {
+  object(admissionApiVersion, 'ValidatingAdmissionPolicy', longName, {
     spec: {
       matchConstraints: { resourceRules: [rule('apps', 'deployments')] },
       validations: [{ expression: 'object.spec.replicas > 1' }],
     },
   }),
-  object(admission, 'ValidatingAdmissionPolicyBinding', longName, {
+  object(admissionApiVersion, 'ValidatingAdmissionPolicyBinding', longName, {
     spec: { policyName: longName, validationActions: ['Audit'] },
   }),
 ]
 
 /** URL suffixes for each route. Unlisted routes are visited without parameters. */
-const parameters: Readonly<Record<string, readonly string[]>> = {
+const routeSuffixes: Readonly<Record<string, readonly string[]>> = {
   // Skipped: a redirect and an alias of Trace.
   start: [],
   pipeline: [],
@@ -64,10 +64,10 @@ const nextFrame = (page: Page) =>
 
 /** Waits until the view has stable content and no loading indicator. Returns "<count> elements". */
 async function waitForLoad(page: Page): Promise<string> {
-  let last = ''
+  let state = ''
   await expect(async () => {
-    const before = last
-    last = await activeView(page).evaluate((view: HTMLElement) => {
+    const previousState = state
+    state = await activeView(page).evaluate((view: HTMLElement) => {
       const parts = [view, ...view.querySelectorAll<HTMLElement>('[role=tabpanel]')]
       // The map shows its Graph and Outline buttons before it draws any nodes.
       const isDrawing = view.textContent.includes('GraphOutline') && !view.querySelector('.react-flow__node')
@@ -76,14 +76,14 @@ async function waitForLoad(page: Page): Promise<string> {
       const progress = /(Load|Check|Comput|Compar|Audit|Evaluat|Prepar)ing\b.{0,60}…/i.exec(view.textContent)
       return isBusy ? 'busy' : (progress?.[0] ?? `${view.querySelectorAll('*').length} elements`)
     })
-    expect(last).toMatch(/^\d+ elements$/)
-    expect(last).toBe(before)
+    expect(state).toMatch(/^\d+ elements$/)
+    expect(state).toBe(previousState)
   }, page.url()).toPass({ intervals: [60], timeout: 60_000 })
-  return last
+  return state
 }
 
 async function checkScreen(page: Page, name: string, retries = 2): Promise<readonly string[]> {
-  const content = await waitForLoad(page)
+  const loadedState = await waitForLoad(page)
   await expect(activeView(page).getByRole('heading', { name: /not found$/ })).toHaveCount(0)
   const problems: string[] = []
   for (const size of sizes) {
@@ -103,62 +103,63 @@ async function checkScreen(page: Page, name: string, retries = 2): Promise<reado
     }
   }
   // Loading messages appear only after 200 ms, so content can still arrive during the checks.
-  const hasGrown = (await activeView(page).locator('*').count()) > 1.2 * Number.parseInt(content, 10)
+  const hasGrown = (await activeView(page).locator('*').count()) > 1.2 * Number.parseInt(loadedState, 10)
   return hasGrown && retries > 0 ? checkScreen(page, name, retries - 1) : problems
 }
 
 /** Checks the current screen, and each of its tabs that has not been visited. */
-async function checkTabs(page: Page, name: string, seen: Set<string>): Promise<readonly string[]> {
+async function checkTabs(page: Page, name: string, visitedTabIds: Set<string>): Promise<readonly string[]> {
   const problems = [...(await checkScreen(page, name))]
   const tabs = activeView(page).locator('[role=tab], nav[aria-label=Settings] a')
   for (;;) {
-    const all = await tabs.evaluateAll(elements =>
+    const tabStates = await tabs.evaluateAll(elements =>
       elements.map(tab => ({
         id: tab.dataset.key ?? tab.textContent ?? '',
         isOpen: tab.matches('[aria-selected=true], [aria-current]'),
       })),
     )
-    for (const { id, isOpen } of all) if (isOpen) seen.add(id)
+    for (const { id, isOpen } of tabStates) if (isOpen) visitedTabIds.add(id)
     // Visit nested tabs first, because they disappear when their parent tab is deselected.
-    const next = all.findLast(({ id }) => !seen.has(id))
-    if (next === undefined) return problems
-    seen.add(next.id)
-    await tabs.nth(all.indexOf(next)).dispatchEvent('click')
-    problems.push(...(await checkScreen(page, `${name} ${next.id}`)))
+    const nextTab = tabStates.findLast(({ id }) => !visitedTabIds.has(id))
+    if (nextTab === undefined) return problems
+    visitedTabIds.add(nextTab.id)
+    await tabs.nth(tabStates.indexOf(nextTab)).dispatchEvent('click')
+    problems.push(...(await checkScreen(page, `${name} ${nextTab.id}`)))
   }
 }
 
 test.describe('on a cluster with problems', () => {
   test.beforeAll(async ({ platform: { api } }) => {
-    for (const manifest of [terminating, ...brokenServices, ...auditPolicy]) await api.create(manifest)
-    await api.send('DELETE', pathOf(terminating))
+    for (const manifest of [terminatingConfigMap, ...brokenServices, ...auditPolicy])
+      await api.create(manifest)
+    await api.send('DELETE', pathOf(terminatingConfigMap))
   })
   test.afterAll(async ({ platform: { api } }) => {
-    await api.send('PATCH', pathOf(terminating), [{ op: 'remove', path: '/metadata/finalizers' }])
+    await api.send('PATCH', pathOf(terminatingConfigMap), [{ op: 'remove', path: '/metadata/finalizers' }])
     for (const manifest of [...brokenServices, ...auditPolicy]) await api.send('DELETE', pathOf(manifest))
   })
 
   test('every view fits three window sizes', async ({ page, openOverview }) => {
     await openOverview()
-    const context = new URL(page.url()).hash.replace(/overview$/, '')
+    const contextPrefix = new URL(page.url()).hash.replace(/overview$/, '')
     const problems: string[] = []
     for (const [id, route] of Object.entries(routes)) {
-      const seen = new Set<string>()
-      const prefix = route.parse([route.path], new URLSearchParams()) === null ? context : '#/'
-      for (const [index, rest] of (parameters[id] ?? ['']).entries()) {
-        const [path = '', query] = (prefix + route.path + rest).split('?')
+      const visitedTabIds = new Set<string>()
+      const prefix = route.parse([route.path], new URLSearchParams()) === null ? contextPrefix : '#/'
+      for (const [index, suffix] of (routeSuffixes[id] ?? ['']).entries()) {
+        const [path = '', query] = (prefix + route.path + suffix).split('?')
         expect(
           route.parse(path.split('/').slice(1), new URLSearchParams(query)),
           `${id} needs parameters`,
         ).not.toBeNull()
         if (id === 'edit') await runCommand(page, 'New object')
-        else await page.evaluate(hash => location.assign(hash), prefix + route.path + rest)
+        else await page.evaluate(hash => location.assign(hash), prefix + route.path + suffix)
         await expect(page).toHaveURL(url => url.hash.startsWith(path))
         if (id === 'audit') {
           await activeView(page).getByRole('button', { name: 'Run audit' }).click()
           await activeView(page).getByRole('grid').first().waitFor()
         }
-        problems.push(...(await checkTabs(page, `${id} ${index + 1}`, seen)))
+        problems.push(...(await checkTabs(page, `${id} ${index + 1}`, visitedTabIds)))
       }
     }
     expect.soft(problems).toEqual([])
@@ -192,16 +193,16 @@ test.describe('on a cluster with problems', () => {
 })
 
 test('the checker detects each kind of layout problem', async ({ page }) => {
-  const wide = '<p style="width: 3000px">Wide</p>'
+  const wideParagraph = '<p style="width: 3000px">Wide</p>'
   for (const [html, problem] of [
     ['<button>One</button><button style="margin-left: -9px">Two</button>', '"One" overlaps "Two"'],
     [
       '<a href="#" style="display: inline-block; width: 9px">Title</a><button>Close</button>',
       '"Title" overlaps "Close"',
     ],
-    [wide, 'scrolls sideways'],
-    [`<div style="overflow: auto">${wide}</div>`, 'scrolls sideways'],
-    [`<div data-view-active style="overflow: hidden">${wide}</div>`, 'scrolls sideways'],
+    [wideParagraph, 'scrolls sideways'],
+    [`<div style="overflow: auto">${wideParagraph}</div>`, 'scrolls sideways'],
+    [`<div data-view-active style="overflow: hidden">${wideParagraph}</div>`, 'scrolls sideways'],
     ...['\u001b', '\u202e', '\u23ce', '\u240a', '⟨U+0007⟩'].map(
       text => [`Terminating.${text}`, 'stray character'] as const,
     ),

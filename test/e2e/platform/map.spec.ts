@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import type { Locator } from '@playwright/test'
 import { pathOf } from '../../support/platform/api.ts'
-import { admission, object, rule } from '../../support/platform/objects.ts'
+import { admissionApiVersion, object, rule } from '../../support/platform/objects.ts'
 import { archive } from '../../support/platform/upstream.ts'
 import { expectAccessible } from '../fixtures.ts'
 import { details, expectMapPainted, graph, item } from '../map.ts'
@@ -86,13 +86,13 @@ test('reports denied Pods in the workload details and the restart dialog', async
   const name = 'no-new-pods'
   const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': 'tenant' } }
   const objects = [
-    object(admission, 'ValidatingAdmissionPolicy', name, {
+    object(admissionApiVersion, 'ValidatingAdmissionPolicy', name, {
       spec: {
         matchConstraints: { namespaceSelector, resourceRules: [rule('', 'pods', ['CREATE'])] },
         validations: [{ expression: 'false' }],
       },
     }),
-    object(admission, 'ValidatingAdmissionPolicyBinding', name, {
+    object(admissionApiVersion, 'ValidatingAdmissionPolicyBinding', name, {
       spec: { policyName: name, validationActions: ['Deny'] },
     }),
   ]

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { stringify } from 'yaml'
 import { retry } from '../../support/platform/api.ts'
-import { admission, object, rule } from '../../support/platform/objects.ts'
+import { admissionApiVersion, object, rule } from '../../support/platform/objects.ts'
 import { expectAccessible } from '../fixtures.ts'
 import { goTo, openInSidebar } from '../navigation.ts'
 import { expect, test } from '../platform.ts'
@@ -21,11 +21,13 @@ async function selectCommand(page: Page, text: string, match: RegExp): Promise<v
 }
 
 const findClippedText = (elements: Locator): Promise<unknown[]> =>
-  elements.evaluateAll(all =>
-    all.filter(element => element.scrollWidth > element.clientWidth + 1).map(element => element.textContent),
+  elements.evaluateAll(nodes =>
+    nodes
+      .filter(element => element.scrollWidth > element.clientWidth + 1)
+      .map(element => element.textContent),
   )
 
-const draft = object(admission, 'ValidatingAdmissionPolicy', 'no-frontend', {
+const draft = object(admissionApiVersion, 'ValidatingAdmissionPolicy', 'no-frontend', {
   spec: {
     matchConstraints: { resourceRules: [rule('apps', 'deployments')] },
     validations: [{ expression: "object.metadata.name != 'frontend'" }],
@@ -76,13 +78,13 @@ test('supports common policy tasks', async ({ page, openOverview }) => {
   await test.step('either pane can take the full height, and CEL and webhook names are not clipped', async () => {
     await page.setViewportSize({ width: 1024, height: 700 })
     await grid.getByRole('row', { name: /cost-center/ }).click()
-    for (const [name, shown, hidden] of [
+    for (const [name, expandedPane, hiddenPane] of [
       ['Expand list', grid, details],
       ['Expand details', details, grid],
     ] as const) {
       await button(name).click()
-      await expect(hidden).toBeHidden()
-      expect((await shown.boundingBox())?.height).toBeGreaterThan(400)
+      await expect(hiddenPane).toBeHidden()
+      expect((await expandedPane.boundingBox())?.height).toBeGreaterThan(400)
     }
     await expect(details).toContainText('Object.metadata')
     expect(await findClippedText(details.locator('section:has(> pre)'))).toEqual([])
@@ -96,14 +98,14 @@ test('supports common policy tasks', async ({ page, openOverview }) => {
 
   await test.step('hides Edit and Create in a read-only context', async () => {
     await openInSidebar(page, 'Policies')
-    const changes = button('Edit').or(button('Create policy'))
-    await expect(changes).toHaveCount(2)
+    const writeButtons = button('Edit').or(button('Create policy'))
+    await expect(writeButtons).toHaveCount(2)
     await page.evaluate(() => location.assign('#/settings/contexts'))
     await page.getByRole('textbox', { name: 'Read-only pattern' }).fill('*')
     await page.keyboard.press('Enter')
     await page.goBack()
     await expect(details).toBeVisible()
-    await expect(changes).toHaveCount(0)
+    await expect(writeButtons).toHaveCount(0)
   })
 })
 

@@ -36,24 +36,24 @@ test('compares two objects by keyboard and remembers an ignored field', async ({
   await expect(activeView(page).getByText(/^\d+ differences$/)).toBeVisible()
   await expectAccessible(page)
 
-  const count = async () =>
+  const countDifferences = async () =>
     Number.parseInt(
       (await activeView(page)
         .getByText(/^\d+ differences?$/)
         .textContent()) ?? '',
       10,
     )
-  const before = await count()
+  const initialCount = await countDifferences()
   await activeView(page).getByRole('button', { name: 'Ignore field' }).press('Enter')
   await page.getByRole('menuitem', { name: 'metadata.name', exact: true }).press('Enter')
-  await expect.poll(count).toBe(before - 1)
+  await expect.poll(countDifferences).toBe(initialCount - 1)
   await page.reload()
   await expect(activeView(page).getByRole('button', { name: 'Ignored fields (1)…' })).toBeVisible()
   await activeView(page).getByRole('button', { name: 'Ignored fields (1)…' }).press('Enter')
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Stop ignoring metadata.name' }).press('Enter')
   await page.keyboard.press('Escape')
-  await expect.poll(count).toBe(before)
+  await expect.poll(countDifferences).toBe(initialCount)
 })
 
 test('compares manifests with the cluster', async ({ page, open }) => {
@@ -61,8 +61,8 @@ test('compares manifests with the cluster', async ({ page, open }) => {
 
   await test.step('compares YAML with an object, and shows the line of a syntax error', async () => {
     await goTo(page, 'compare?before=apps|v1|deployments|shop|web')
-    const after = activeView(page).getByRole('group', { name: 'After' })
-    await after.getByRole('button', { name: /Live object/ }).press('Enter')
+    const afterPane = activeView(page).getByRole('group', { name: 'After' })
+    await afterPane.getByRole('button', { name: /Live object/ }).press('Enter')
     await page.getByRole('option', { name: 'YAML or file' }).press('Enter')
     await setEditorText(page, 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, name: twice}\n')
     await expect(activeView(page).getByText(/^Line 3/)).toBeVisible()
@@ -75,7 +75,7 @@ test('compares manifests with the cluster', async ({ page, open }) => {
       page,
       '{apiVersion: v1, kind: Pod}\n---\n{apiVersion: apps/v1, kind: Deployment, spec: {replicas: 9007199254740993}}',
     )
-    await after.getByRole('button', { name: /Object/ }).press('Enter')
+    await afterPane.getByRole('button', { name: /Object/ }).press('Enter')
     await page.getByRole('option', { name: 'Deployment' }).press('Enter')
     await activeView(page)
       .getByRole('button', { name: /Side by side/ })

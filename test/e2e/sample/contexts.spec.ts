@@ -3,7 +3,7 @@ import { createServer as createHttpServer } from 'node:http'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { savedSettings, startApp } from '../app.ts'
+import { readSavedSettings, startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, keepTab, openInSidebar, openPods, openTabs } from '../navigation.ts'
 
@@ -42,13 +42,13 @@ async function startSilentServer({
 
 test('handles unreachable contexts', async ({ page, open }) => {
   const file = join(await mkdtemp(join(tmpdir(), 'contexts-')), 'config')
-  const silent = await startSilentServer()
-  const broken = await startSilentServer({ hangsUp: true })
+  const silentServer = await startSilentServer()
+  const brokenServer = await startSilentServer({ hangsUp: true })
   const contexts = Array.from({ length: 60 }, (_, index) => ({
     name: `cluster-${index}`,
-    server: silent.server,
+    server: silentServer.server,
   }))
-  await writeFile(file, kubeconfig([...contexts, { name: 'offline', server: broken.server }]))
+  await writeFile(file, kubeconfig([...contexts, { name: 'offline', server: brokenServer.server }]))
   await open({ kubeconfig: file })
   const grid = page.getByRole('grid', { name: 'Contexts' })
   const filter = page.getByRole('textbox', { name: 'Filter contexts' })
@@ -59,8 +59,8 @@ test('handles unreachable contexts', async ({ page, open }) => {
     await filter.fill('cluster-59')
     await expect(grid.getByRole('row', { name: /cluster-59/ })).toBeVisible()
     await expectAccessible(page)
-    expect(silent.connections()).toBe(0)
-    silent.close()
+    expect(silentServer.connections()).toBe(0)
+    silentServer.close()
   })
 
   await test.step('explains a failed connection, while another context still opens', async () => {
@@ -73,7 +73,7 @@ test('handles unreachable contexts', async ({ page, open }) => {
     await page.getByRole('button', { name: 'Sample cluster' }).first().click()
     await openPods(page)
     await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
-    broken.close()
+    brokenServer.close()
   })
 })
 
@@ -154,10 +154,10 @@ async function startMinimalServer(): Promise<{ server: string; close: () => void
   const httpServer = createHttpServer((request, response) => {
     response.setHeader('content-type', 'application/json')
     const { pathname } = new URL(request.url ?? '', 'http://x')
-    const isKnown = pathname === '/version'
-    response.statusCode = isKnown ? 200 : 404
+    const isVersionRequest = pathname === '/version'
+    response.statusCode = isVersionRequest ? 200 : 404
     const status = { kind: 'Status', status: 'Failure', code: 404, reason: 'NotFound' }
-    response.end(JSON.stringify(isKnown ? { gitVersion: 'v1.36.0' } : status))
+    response.end(JSON.stringify(isVersionRequest ? { gitVersion: 'v1.36.0' } : status))
   })
   await new Promise<void>(resolve => httpServer.listen(0, '127.0.0.1', () => resolve()))
   const address = httpServer.address()
@@ -174,7 +174,10 @@ test('keeps a context open and shows a notice when its kubeconfig entry changes 
   const [oldServer, newServer] = [await startMinimalServer(), await startMinimalServer()]
   await writeFile(file, kubeconfig([{ name: 'staging', server: oldServer.server }]))
   await open({ kubeconfig: file })
-  await page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^staging/ }).dblclick()
+  await page
+    .getByRole('grid', { name: 'Contexts' })
+    .getByRole('row', { name: /^staging/ })
+    .dblclick()
   const banner = page.getByRole('banner')
   await expect(banner).toContainText('v1.36.0')
   await writeFile(file, kubeconfig([{ name: 'staging', server: newServer.server }]))
@@ -217,7 +220,7 @@ test('rejects a reused link and restores tabs after a restart', async ({ page, o
     await keepTab(page)
     await openInSidebar(page, 'Webhooks')
     await expect(page.getByRole('grid', { name: 'Webhooks in call order' })).toBeVisible()
-    await expect.poll(() => savedSettings(app)).toContain('/webhooks')
+    await expect.poll(() => readSavedSettings(app)).toContain('/webhooks')
     await page.goto('about:blank')
     await app.stop()
     await open({ dataFolder })
@@ -271,7 +274,9 @@ test('distinguishes contexts with the same name in the rail, the title and lists
   const tiles = rail.getByRole('button', { name: /^team · / })
   await expect(tiles).toHaveCount(2)
   expect((await tiles.allInnerTexts()).sort()).toEqual(['T1', 'T2'])
-  const colors = await tiles.evaluateAll(all => all.map(tile => tile.getAttribute('data-context-color')))
+  const colors = await tiles.evaluateAll(elements =>
+    elements.map(tile => tile.getAttribute('data-context-color')),
+  )
   expect(new Set(colors).size).toBe(2)
   await goTo(page, 'l/core/v1/pods')
   await page.getByRole('button', { name: /^Contexts: team/ }).press('Enter')

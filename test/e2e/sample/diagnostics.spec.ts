@@ -66,9 +66,9 @@ test('shows requests and the log, and saves a support bundle', async ({ page, op
     const text = (await preview.locator('pre').textContent()) ?? ''
     await page.getByRole('textbox', { name: 'Folder' }).fill(join(app.dataFolder, 'out'))
     await page.getByRole('button', { name: 'Save bundle' }).click()
-    const saved = page.getByRole('status').filter({ hasText: 'Saved as' })
-    await expect(saved).toContainText('.tar.gz')
-    const path = (await saved.locator('code').textContent()) ?? ''
+    const savedStatus = page.getByRole('status').filter({ hasText: 'Saved as' })
+    await expect(savedStatus).toContainText('.tar.gz')
+    const path = (await savedStatus.locator('code').textContent()) ?? ''
     const archive = gunzipSync(await readFile(path)).toString('utf8')
     expect(archive).toContain(text)
     expect(archive).toContain('README.txt')

@@ -41,9 +41,9 @@ test('the API explorer sends read requests', async ({ page, open }) => {
   })
 
   await test.step('shows the sizes of Secret values until the user reveals them', async () => {
-    const secrets = 'GET /api/v1/secrets'
-    await openOperation(page, secrets)
-    const panel = page.getByRole('article', { name: secrets })
+    const secretsOperation = 'GET /api/v1/secrets'
+    await openOperation(page, secretsOperation)
+    const panel = page.getByRole('article', { name: secretsOperation })
     await panel.getByRole('button', { name: 'Send' }).click()
     const body = panel.getByRole('region', { name: 'Response body' })
     await expect(body).toContainText(/\d+ bytes, fingerprint/)
@@ -85,16 +85,16 @@ test('the API explorer supports watches, schemas and writes', async ({ page, ope
 
   await test.step('follows, pauses and stops a watch', async () => {
     await openExplorer(page)
-    const watch = 'GET /api/v1/pods'
-    await openOperation(page, watch)
-    const panel = page.getByRole('article', { name: watch })
+    const watchOperation = 'GET /api/v1/pods'
+    await openOperation(page, watchOperation)
+    const panel = page.getByRole('article', { name: watchOperation })
     await panel.getByRole('combobox', { name: 'watch', exact: true }).selectOption('true')
     await panel.getByRole('button', { name: 'Follow' }).click()
     const stream = panel.getByRole('region', { name: 'Stream' })
     await expect(stream.getByRole('listitem').first()).toBeVisible()
     await stream.getByRole('button', { name: 'Pause' }).click()
-    const first = stream.getByRole('listitem').first().getByRole('button')
-    await first.click()
+    const firstEvent = stream.getByRole('listitem').first().getByRole('button')
+    await firstEvent.click()
     await expect(stream.getByRole('region', { name: /^Content of Pod/ })).toContainText('kind: Pod')
     await expectAccessible(page)
     await stream.getByRole('button', { name: /^Resume/ }).click()
@@ -127,9 +127,9 @@ test('the API explorer supports watches, schemas and writes', async ({ page, ope
   })
 
   await test.step('opens a write for review before sending it', async () => {
-    const create = 'POST /api/v1/namespaces/{namespace}/configmaps'
-    await openOperation(page, create)
-    const panel = page.getByRole('article', { name: create })
+    const createOperation = 'POST /api/v1/namespaces/{namespace}/configmaps'
+    await openOperation(page, createOperation)
+    const panel = page.getByRole('article', { name: createOperation })
     await panel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
     await panel.getByRole('button', { name: 'Insert template' }).click()
     await expect(panel.getByRole('textbox', { name: 'Body' })).toContainText('kind: ConfigMap')

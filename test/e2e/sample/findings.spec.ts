@@ -14,8 +14,8 @@ test('lists, filters and groups findings', async ({ page, open, context }) => {
     // Enter moves the focus from the filter to the first result.
     await page.getByRole('textbox', { name: 'Filter findings' }).fill('ledger service')
     await page.keyboard.press('Enter')
-    const missing = list.getByRole('option', { name: /Service not found/ })
-    await expect(missing).toHaveAttribute('aria-selected', 'true')
+    const missingServiceFinding = list.getByRole('option', { name: /Service not found/ })
+    await expect(missingServiceFinding).toHaveAttribute('aria-selected', 'true')
     const detail = page.getByRole('article', { name: /Service not found/ })
     await expect(detail.getByRole('link', { name: 'ledger-guard', exact: true })).toBeVisible()
     await expect(detail.getByText('service-missing', { exact: true })).toBeVisible()

@@ -6,8 +6,8 @@ const openTab = (page: Page, name: string): Promise<void> =>
   page.getByRole('tablist', { name: 'Release' }).getByRole('tab', { name }).click()
 
 test('lists Helm releases and shows their details', async ({ page, open }) => {
-  let received = ''
-  page.on('websocket', socket => socket.on('framereceived', ({ payload }) => (received += payload)))
+  let receivedFrames = ''
+  page.on('websocket', socket => socket.on('framereceived', ({ payload }) => (receivedFrames += payload)))
   await open()
 
   await test.step('filters releases, opens one by keyboard, and hides values until they are revealed', async () => {
@@ -33,8 +33,9 @@ test('lists Helm releases and shows their details', async ({ page, open }) => {
     const values = page.getByRole('textbox', { name: 'Values' })
     await expect(values).toContainText('password: (hidden)')
     await expectAccessible(page)
-    expect(received).toContain('(hidden, changed)')
-    for (const secret of ['not-a-real', btoa('not-a-real-password')]) expect(received).not.toContain(secret)
+    expect(receivedFrames).toContain('(hidden, changed)')
+    for (const secret of ['not-a-real', btoa('not-a-real-password')])
+      expect(receivedFrames).not.toContain(secret)
 
     await page.getByRole('button', { name: 'Reveal values' }).click()
     await expect(values).toContainText('password: not-a-real-password')

@@ -43,7 +43,9 @@ async function navigate(page: Page, route: string): Promise<void> {
   await page.evaluate(hash => {
     location.hash = hash
   }, route)
-  await page.evaluate(() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))))
+  await page.evaluate(
+    () => new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve))),
+  )
 }
 
 const encodeName = (name: string): string => encodeURIComponent(name.toWellFormed())
@@ -82,7 +84,7 @@ async function openTab(page: Page, name: string): Promise<void> {
 }
 
 test('renders hostile names in lists and navigation as plain text', async ({ page, open }) => {
-  const base = await openHostileContext(page, open)
+  const routePrefix = await openHostileContext(page, open)
 
   await test.step('lists show hostile names, statuses and messages as text', async () => {
     for (const [path, title] of [
@@ -94,10 +96,10 @@ test('renders hostile names in lists and navigation as plain text', async ({ pag
       ['core/v1/secrets', 'Secrets'],
       ['admissionregistration.k8s.io/v1/validatingadmissionpolicies', 'ValidatingAdmissionPolicies'],
     ] as const) {
-      await navigate(page, `${base}/l/${path}?filter=${encodeName('<')}`)
+      await navigate(page, `${routePrefix}/l/${path}?filter=${encodeName('<')}`)
       const grid = page.getByRole('grid', { name: title })
       await expect(grid).toBeVisible()
-      await navigate(page, `${base}/l/${path}`)
+      await navigate(page, `${routePrefix}/l/${path}`)
       await expect(grid.getByRole('row').nth(1)).toBeVisible()
       await page.keyboard.press('g')
       await expectInert(page, title)
@@ -109,8 +111,8 @@ test('renders hostile names in lists and navigation as plain text', async ({ pag
 
   await test.step('the palette, menus, filters and tabs show hostile names as text', async () => {
     for (const name of [attacks.image, attacks.bidiOverride, attacks.nul])
-      await navigate(page, `${base}/o/core/v1/configmaps/hostile/${encodeName(name)}/summary`)
-    await navigate(page, `${base}/l/core/v1/configmaps`)
+      await navigate(page, `${routePrefix}/o/core/v1/configmaps/hostile/${encodeName(name)}/summary`)
+    await navigate(page, `${routePrefix}/l/core/v1/configmaps`)
     await expect(page.getByRole('grid', { name: 'ConfigMaps' }).getByRole('row').nth(1)).toBeVisible()
     await expectInert(page, 'tabs')
     await page.getByRole('button', { name: /^Namespaces/ }).click()
@@ -130,13 +132,13 @@ test('renders hostile names in lists and navigation as plain text', async ({ pag
 
   await test.step('a context named after an Object.prototype property is not found', async () => {
     for (const name of ['constructor', '__proto__', 'toString', 'hasOwnProperty']) {
-      for (const rest of [
+      for (const suffix of [
         '',
         '/overview',
         '/l/core/v1/pods',
         '/o/core/v1/pods/constructor/__proto__/summary',
       ]) {
-        await navigate(page, `#/c/${name}${rest}`)
+        await navigate(page, `#/c/${name}${suffix}`)
         await expect(page.getByRole('heading', { name: 'Context not found' })).toBeVisible()
         await expect(page.getByRole('navigation', { name: 'Contexts' })).toBeVisible()
       }
@@ -145,7 +147,7 @@ test('renders hostile names in lists and navigation as plain text', async ({ pag
 })
 
 test('renders every tab of a hostile object as plain text', async ({ page, open }) => {
-  const base = await openHostileContext(page, open)
+  const routePrefix = await openHostileContext(page, open)
   const pod = (name: string): string =>
     `core/v1/pods/hostile/${encodeName(`${name}-${allAttacks.indexOf(name)}`)}`
   const configMap = (name: string): string => `core/v1/configmaps/hostile/${encodeName(name)}`
@@ -163,14 +165,14 @@ test('renders every tab of a hostile object as plain text', async ({ page, open 
     [configMap('many-labels'), ['Summary']],
   ]
   for (const [object, tabs] of objects) {
-    await navigate(page, `${base}/o/${object}/summary`)
+    await navigate(page, `${routePrefix}/o/${object}/summary`)
     for (const tab of tabs) {
       await openTab(page, tab)
       await expectInert(page, `${decodeURIComponent(object).slice(0, 60)}, ${tab}`)
     }
   }
   // An invalid name is never requested, because it could cause path traversal.
-  await navigate(page, `${base}/o/${configMap(attacks.path)}/summary`)
+  await navigate(page, `${routePrefix}/o/${configMap(attacks.path)}/summary`)
   await expect(page.getByText(/is not a valid name/)).toBeVisible()
   await expectInert(page, 'path traversal in a name')
   await reportLongestTask(page, 'objects')
@@ -180,14 +182,14 @@ test('stays responsive with 1 MB values, 5,500 keys and 2,000 nesting levels', {
   page,
   open,
 }) => {
-  const base = await openHostileContext(page, open)
+  const routePrefix = await openHostileContext(page, open)
   for (const object of [
     'configmaps/hostile/crowded',
     'configmaps/hostile/mega',
     'configmaps/hostile/nested',
     'pods/hostile/mega',
   ]) {
-    await navigate(page, `${base}/o/core/v1/${object}/summary`)
+    await navigate(page, `${routePrefix}/o/core/v1/${object}/summary`)
     const name = object.replace(/.*\//, '')
     await expect(page.getByRole('heading', { level: 1, name })).toBeVisible()
     for (const tab of ['Summary', 'YAML', 'Fields']) {
@@ -199,7 +201,7 @@ test('stays responsive with 1 MB values, 5,500 keys and 2,000 nesting levels', {
     ['pods', 'Pods'],
     ['events', 'Events'],
   ] as const) {
-    await navigate(page, `${base}/l/core/v1/${kind}?q=mega`)
+    await navigate(page, `${routePrefix}/l/core/v1/${kind}?q=mega`)
     await expect(page.getByRole('grid', { name: title }).getByRole('row').nth(1)).toBeVisible()
     await expectInert(page, `${kind}, mega`)
   }
@@ -207,36 +209,36 @@ test('stays responsive with 1 MB values, 5,500 keys and 2,000 nesting levels', {
 })
 
 test('renders hostile content in the admission views as plain text', async ({ page, open }) => {
-  const base = await openHostileContext(page, open)
+  const routePrefix = await openHostileContext(page, open)
 
   await test.step('lists, details and diagrams show hostile webhooks and policies as text', async () => {
-    await navigate(page, `${base}/webhooks`)
+    await navigate(page, `${routePrefix}/webhooks`)
     const rows = page
       .getByRole('grid', { name: 'Webhooks in call order' })
       .getByRole('row', { name: /U\+202E/ })
-    const count = 6
-    await expect(rows).toHaveCount(count)
-    for (let index = 0; index < count; index++) {
+    const webhookCount = 6
+    await expect(rows).toHaveCount(webhookCount)
+    for (let index = 0; index < webhookCount; index++) {
       await rows.nth(index).click()
       await expectInert(page, `webhook ${index}`)
     }
-    await navigate(page, `${base}/policies`)
+    await navigate(page, `${routePrefix}/policies`)
     for (const text of ['gnp', 'svg']) {
       await page.getByLabel('Filter policies').fill(text)
       await expect(page.getByRole('region', { name: 'Policy details' })).toContainText(text)
       await expectInert(page, `policy ${text}`)
     }
-    await navigate(page, `${base}/coverage`)
+    await navigate(page, `${routePrefix}/coverage`)
     await expect(page.getByRole('region', { name: 'Selected cell' })).toBeVisible()
     await expectInert(page, 'coverage')
-    await navigate(page, `${base}/findings`)
+    await navigate(page, `${routePrefix}/findings`)
     await expect(page.getByRole('listbox', { name: 'Findings' }).getByRole('option').first()).toBeVisible()
     await expectInert(page, 'findings')
-    await navigate(page, `${base}/fleet`)
+    await navigate(page, `${routePrefix}/fleet`)
     const cells = page.getByRole('grid', { name: 'Policies and webhooks by context' }).getByRole('gridcell')
     await cells.first().click()
     await expectInert(page, 'cluster comparison')
-    await navigate(page, `${base}/audit`)
+    await navigate(page, `${routePrefix}/audit`)
     await page.getByRole('button', { name: 'Run audit' }).click()
     await expect(page.getByRole('region', { name: 'Result' }).getByText('Done')).toBeVisible()
     await expectInert(page, 'audit')

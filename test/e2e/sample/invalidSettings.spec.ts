@@ -10,17 +10,17 @@ test('is read-only until invalid settings are repaired or reset', async ({ page,
   const folder = settingsFolder(isolatedEnv(dataFolder), process.platform)
   const file = join(folder, 'settings.json')
   const tabs = JSON.stringify({ sample: { active: 0, addresses: ['#/c/sample/webhooks'] } })
-  const broken = `{\n  "tabs": ${tabs}, "protectedContexts": ["prod-*"],\n}\n`
+  const invalidJson = `{\n  "tabs": ${tabs}, "protectedContexts": ["prod-*"],\n}\n`
   await mkdir(folder, { recursive: true })
-  await writeFile(file, broken)
+  await writeFile(file, invalidJson)
   await open({ dataFolder })
   const banner = page.getByRole('status').filter({ hasText: 'All contexts are read-only' })
   await expect(banner).toContainText('line 3')
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(2)).toBeVisible()
-  expect(await readFile(file, 'utf8')).toBe(broken)
+  expect(await readFile(file, 'utf8')).toBe(invalidJson)
 
-  await writeFile(file, broken.replace('],', ']'))
+  await writeFile(file, invalidJson.replace('],', ']'))
   await expect(banner).toBeHidden()
   await expect(openTabs(page).getByRole('link')).toContainText(['Webhooks', 'Pods'])
   await expect.poll(() => readFile(file, 'utf8')).toMatch(/webhooks.*pods/s)

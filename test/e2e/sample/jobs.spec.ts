@@ -50,8 +50,8 @@ test('navigates with lists, the palette and shortcuts', async ({ page, open }) =
     await expect(pods.getByRole('row', { name: /CrashLoopBackOff/ })).toHaveCount(1)
     await page.keyboard.press('Enter')
     await page.keyboard.press('g')
-    const selected = pods.getByRole('row').nth(1)
-    await expect(selected).toBeVisible()
+    const selectedRow = pods.getByRole('row').nth(1)
+    await expect(selectedRow).toBeVisible()
     await page.keyboard.press('Enter')
     await expect(page.getByRole('tablist', { name: /^Tabs for Pod/ })).toBeVisible()
     await page.keyboard.press('[')
@@ -109,10 +109,10 @@ test('shows object tabs and admission views', async ({ page, open }) => {
     const grid = page.getByRole('grid', { name: 'Webhooks in call order' })
     await expect(grid.getByRole('row', { name: /tenant-quota .*expired/ })).toBeVisible()
     await page.setViewportSize({ width: 1024, height: 700 })
-    const missing = grid.getByRole('row', { name: /ledger-guard .*no Service/ })
-    await expect(missing.getByText('no Service').filter({ visible: true })).toHaveCount(1)
-    const deadlock = grid.getByRole('row', { name: /image-signatures .*deadlock/ })
-    await deadlock.click()
+    const missingServiceRow = grid.getByRole('row', { name: /ledger-guard .*no Service/ })
+    await expect(missingServiceRow.getByText('no Service').filter({ visible: true })).toHaveCount(1)
+    const deadlockRow = grid.getByRole('row', { name: /image-signatures .*deadlock/ })
+    await deadlockRow.click()
     await expect(page.getByRole('region', { name: /Problems/ })).toContainText(
       /image-verifier|own pods|deadlock|blocks/i,
     )
@@ -154,11 +154,11 @@ test("lists the sample cluster's kinds without errors", async ({ page, open }) =
   const hrefs = await nav
     .getByRole('link')
     .evaluateAll(links => links.map(link => link.getAttribute('href') ?? ''))
-  const lists = hrefs.filter(href => href.includes('/l/'))
-  expect(lists.length).toBeGreaterThan(30)
+  const listLinks = hrefs.filter(href => href.includes('/l/'))
+  expect(listLinks.length).toBeGreaterThan(30)
   for (const href of new Set([
-    ...sampled(lists, 4),
-    ...lists.filter(list => list.includes('componentstatuses')),
+    ...sampled(listLinks, 4),
+    ...listLinks.filter(list => list.includes('componentstatuses')),
   ])) {
     await page.evaluate(hash => {
       location.hash = hash

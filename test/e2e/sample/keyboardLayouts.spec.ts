@@ -10,13 +10,13 @@ test('does not capture Option or Control in macOS text fields, and supports Cyri
   await openPods(page)
   const filter = page.getByRole('textbox', { name: 'Filter Pods' })
   await filter.fill('web')
-  const handled = await page.evaluateHandle(() => {
+  const capturedKeyCodes = await page.evaluateHandle(() => {
     const codes: string[] = []
     addEventListener('keydown', event => event.defaultPrevented && codes.push(event.code))
     return codes
   })
   for (const keys of ['Alt+ArrowRight', 'Alt+KeyW', 'Control+KeyK']) await page.keyboard.press(keys)
-  expect(await handled.jsonValue()).toEqual([])
+  expect(await capturedKeyCodes.jsonValue()).toEqual([])
   await filter.dispatchEvent('keydown', { key: 'л', code: 'KeyK', metaKey: true })
   await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
 })

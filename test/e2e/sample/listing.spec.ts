@@ -1,4 +1,4 @@
-import { savedSettings } from '../app.ts'
+import { readSavedSettings } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, openPods } from '../navigation.ts'
 
@@ -12,20 +12,24 @@ test('customizes a list with columns, filters and selectors', async ({ page, ope
     const pods = page.getByRole('grid', { name: 'Pods' })
     await expect(pods.getByRole('row').nth(5)).toBeVisible()
     const header = pods.getByRole('columnheader', { name: /^Status/ })
-    const before = (await header.boundingBox())?.width ?? 0
+    const initialWidth = (await header.boundingBox())?.width ?? 0
     await pods.getByRole('separator', { name: 'Width of Status' }).focus()
     for (let press = 0; press < 4; press++) await page.keyboard.press('Shift+ArrowRight')
-    await expect.poll(async () => (await header.boundingBox())?.width ?? 0).toBeGreaterThan(before + 100)
+    await expect
+      .poll(async () => (await header.boundingBox())?.width ?? 0)
+      .toBeGreaterThan(initialWidth + 100)
     await page.getByRole('button', { name: /^Columns/ }).press('Enter')
     await page.keyboard.type('Restarts')
     await page.keyboard.press('Enter')
     await page.keyboard.press('Escape')
     await expect(pods.getByRole('columnheader', { name: 'Restarts' })).toHaveCount(0)
-    await expect.poll(() => savedSettings(app)).toContain('Restarts')
+    await expect.poll(() => readSavedSettings(app)).toContain('Restarts')
     await page.reload()
     await expect(pods.getByRole('row').nth(5)).toBeVisible()
     await expect(pods.getByRole('columnheader', { name: 'Restarts' })).toHaveCount(0)
-    await expect.poll(async () => (await header.boundingBox())?.width ?? 0).toBeGreaterThan(before + 100)
+    await expect
+      .poll(async () => (await header.boundingBox())?.width ?? 0)
+      .toBeGreaterThan(initialWidth + 100)
   })
 
   await test.step('shows a hint when a filter names an unknown column', async () => {

@@ -85,10 +85,10 @@ test('filters and navigates the cluster map', async ({ page, open }) => {
     await openInSidebar(page, 'Map')
     await expectMapPainted(page)
     await expectAccessible(page)
-    const healthy = graph(page).getByRole('button', { name: /Healthy, \d+ objects?$/ })
-    await expect(healthy.first()).toBeAttached()
+    const healthyGroups = graph(page).getByRole('button', { name: /Healthy, \d+ objects?$/ })
+    await expect(healthyGroups.first()).toBeAttached()
     await button(page, 'Problems only').click()
-    await expect(healthy).toHaveCount(0)
+    await expect(healthyGroups).toHaveCount(0)
     await expect(item(page, /Degraded, \d+ objects/).first()).toBeVisible()
     await button(page, 'Problems only').click()
     await page.keyboard.press('/')
@@ -102,7 +102,7 @@ test('filters and navigates the cluster map', async ({ page, open }) => {
     await expect(page.getByRole('heading', { name: 'No matches' })).toBeVisible()
     await expectAccessible(page)
     await button(page, 'Clear filters').click()
-    await expect(healthy.first()).toBeAttached()
+    await expect(healthyGroups.first()).toBeAttached()
   })
 
   await test.step('links a blocked rollout to the policy that blocks it', async () => {
@@ -206,9 +206,9 @@ test('shows and exports the map of a snapshot', async ({ page, open }) => {
   })
 
   await test.step('shows a missing Secret and an ownership cycle', async () => {
-    const missing = item(page, /^Secret db-password, (Not found|Missing)/i)
-    await expect(missing).toHaveCSS('border-style', 'dashed')
-    await missing.click()
+    const missingSecret = item(page, /^Secret db-password, (Not found|Missing)/i)
+    await expect(missingSecret).toHaveCSS('border-style', 'dashed')
+    await missingSecret.click()
     await expect(details(page)).toContainText('Pod api')
     await expect(details(page).getByRole('button', { name: 'Open', exact: true })).toHaveCount(0)
     await expect(page.getByRole('status').filter({ hasText: /cycle/ })).toBeVisible()

@@ -44,7 +44,7 @@ const contextStatus = (page: Page) => page.getByRole('region', { name: 'Context 
 const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' })
 
 /** Removes the other contexts and the filter from the list. */
-async function showHomeOnly(page: Page): Promise<void> {
+async function showCurrentContextOnly(page: Page): Promise<void> {
   await goTo(page, 'l/core/v1/pods')
   await expect(contextStatus(page)).toHaveCount(0)
 }
@@ -67,23 +67,23 @@ test('a merged list tolerates failing contexts', async ({ page, open }) => {
     await expect(contextStatus(page)).toContainText('Live updates from 2 of 7 contexts')
     await contextStatus(page).getByRole('button').first().focus()
     await page.keyboard.press('Enter')
-    const line = (name: string) => contextStatus(page).getByRole('listitem').filter({ hasText: name })
-    await expect(line('dead')).toContainText('unreachable')
-    await expect(line('dead')).toContainText('refused')
-    await expect(line('login')).toContainText('login required')
-    await expect(line('denied')).toContainText('forbidden')
-    await expect(line('notFound')).toContainText('kind not served')
-    await expect(line('silent')).toContainText(/connecting|unreachable/)
-    await expect(line('east')).toContainText('live')
+    const statusRow = (name: string) => contextStatus(page).getByRole('listitem').filter({ hasText: name })
+    await expect(statusRow('dead')).toContainText('unreachable')
+    await expect(statusRow('dead')).toContainText('refused')
+    await expect(statusRow('login')).toContainText('login required')
+    await expect(statusRow('denied')).toContainText('forbidden')
+    await expect(statusRow('notFound')).toContainText('kind not served')
+    await expect(statusRow('silent')).toContainText(/connecting|unreachable/)
+    await expect(statusRow('east')).toContainText('live')
     await expectAccessible(page)
     await contextStatus(page).getByRole('button', { name: 'Remove dead' }).press('Enter')
-    await expect(line('dead')).toHaveCount(0)
+    await expect(statusRow('dead')).toHaveCount(0)
     expect(page.url()).not.toContain('with=dead')
   })
 
   await test.step('is accessible in both themes at 1024 × 700', async () => {
     await page.setViewportSize({ width: 1024, height: 700 })
-    await showHomeOnly(page)
+    await showCurrentContextOnly(page)
     await page.getByRole('button', { name: /^Contexts: east/ }).press('Enter')
     for (const name of ['dead', 'denied']) await page.getByRole('option', { name }).click()
     await page.keyboard.press('Escape')
@@ -100,16 +100,16 @@ test('adds and removes the contexts of a merged list', async ({ page, open }) =>
 
   await test.step('has a URL, filters by context, and opens an object in its own context', async () => {
     await expect(page).toHaveURL(/#\/c\/.*\/l\/core\/v1\/pods/)
-    const west = new URL(page.url()).hash
+    const westHash = new URL(page.url()).hash
     const parseContextId = (hash: string) => decodeURIComponent(hash.split('/')[2] ?? '')
     await page.keyboard.press('ControlOrMeta+1')
     await expect(page.getByRole('heading', { name: 'east', level: 1, exact: true })).toBeVisible()
-    const east = new URL(page.url()).hash
+    const eastHash = new URL(page.url()).hash
     await page.evaluate(
       ([hash, id]) => {
         location.hash = `${hash}?with=${encodeURIComponent(id ?? '')}`
       },
-      [east.split('?')[0], parseContextId(west)],
+      [eastHash.split('?')[0], parseContextId(westHash)],
     )
     await expect(page.getByRole('contentinfo')).toContainText('70 rows')
     await expect(pods(page).getByRole('columnheader', { name: 'Context' })).toBeVisible()
@@ -120,11 +120,11 @@ test('adds and removes the contexts of a merged list', async ({ page, open }) =>
     await page.keyboard.press('j')
     await page.keyboard.press('Enter')
     await expect(page.getByRole('tablist', { name: /^Tabs for Pod/ })).toBeVisible()
-    expect(parseContextId(new URL(page.url()).hash)).toBe(parseContextId(west))
+    expect(parseContextId(new URL(page.url()).hash)).toBe(parseContextId(westHash))
     await page.keyboard.press('[')
     await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('context=west')
     await expect(page.getByRole('contentinfo')).toContainText('30 match')
-    await showHomeOnly(page)
+    await showCurrentContextOnly(page)
   })
 
   await test.step('Enter and the arrow keys select contexts from the search field, which keeps the focus', async () => {
@@ -153,14 +153,14 @@ test('adds and removes the contexts of a merged list', async ({ page, open }) =>
     await page.getByRole('button', { name: 'Select open contexts' }).press('Enter')
     await page.keyboard.press('Escape')
     await expect(contextStatus(page)).toContainText('Live updates from all 2 contexts')
-    const merged = new URL(page.url()).hash
+    const mergedListHash = new URL(page.url()).hash
     await page
       .getByRole('navigation', { name: 'Contexts' })
       .getByRole('button', { name: 'west' })
       .press('Delete')
     await page.evaluate(hash => {
       location.hash = hash
-    }, merged)
+    }, mergedListHash)
     await expect(contextStatus(page)).toContainText('Live updates from 1 of 2 contexts')
     await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
     await expect(contextStatus(page)).toContainText('not open')

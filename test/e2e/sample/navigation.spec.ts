@@ -120,18 +120,20 @@ test('pins edited tabs and fits the dock in a small window', async ({ page, open
     await page.keyboard.press('l')
     const dock = page.getByRole('region', { name: 'Dock' })
     await goTo(page, 'o/apps/v1/deployments/shop/web/logs')
-    for (const part of [page.locator('[data-view-active]'), dock]) {
-      const lines = part.getByRole('grid')
+    for (const pane of [page.locator('[data-view-active]'), dock]) {
+      const lines = pane.getByRole('grid')
       await expect(lines).toBeInViewport({ ratio: 1 })
       // Six lines of 20 pixels.
       await expect.poll(() => lines.evaluate(grid => grid.clientHeight)).toBeGreaterThanOrEqual(120)
     }
     await runInPalette(page, 'port forwards')
-    const hasMarker = () =>
+    const getTabHighlights = () =>
       dock
         .getByRole('tab')
-        .evaluateAll(all => all.map(tab => getComputedStyle(tab.parentElement ?? tab).boxShadow !== 'none'))
-    await expect.poll(hasMarker).toEqual([false, true])
+        .evaluateAll(elements =>
+          elements.map(tab => getComputedStyle(tab.parentElement ?? tab).boxShadow !== 'none'),
+        )
+    await expect.poll(getTabHighlights).toEqual([false, true])
   })
 })
 
@@ -195,8 +197,8 @@ test('stored key overrides replace the default keys', async ({ page, open }) => 
   // The active row follows its Pod when rows arrive above it, so wait for all 42 sample Pods.
   await expect(pods).toHaveAttribute('aria-rowcount', '43')
   for (const key of ['ControlOrMeta+k', 'Alt+n', 'j', 'd', 'Alt+n']) await page.keyboard.press(key)
-  const active = await pods.getAttribute('aria-activedescendant')
-  await expect(page.locator(`[id="${active}"]`)).toHaveAttribute('aria-rowindex', '3')
+  const activeRowId = await pods.getAttribute('aria-activedescendant')
+  await expect(page.locator(`[id="${activeRowId}"]`)).toHaveAttribute('aria-rowindex', '3')
   await page.keyboard.press('o')
   await expect(page).toHaveURL(/summary$/)
   await page.keyboard.press('ControlOrMeta+p')

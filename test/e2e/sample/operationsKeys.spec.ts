@@ -5,14 +5,14 @@ import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { closeDialogs, goTo, openInSidebar } from '../navigation.ts'
 
-async function openFirst(page: Page, kind: string, path: string) {
+async function openObjectFromList(page: Page, kind: string, path: string) {
   await expect(page.getByRole('navigation', { name: 'Cluster' })).toBeVisible()
   await page.evaluate(hash => {
     location.hash = hash
   }, `#/c/sample/l/${path}`)
-  const rows = page.getByRole('grid', { name: kind })
-  await expect(rows.getByRole('row').nth(1)).toBeVisible()
-  await rows.focus()
+  const grid = page.getByRole('grid', { name: kind })
+  await expect(grid.getByRole('row').nth(1)).toBeVisible()
+  await grid.focus()
   await page.keyboard.press('j')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('tab', { name: 'Summary' })).toBeVisible()
@@ -41,7 +41,7 @@ test('prepares edits and deletions in dialogs', async ({ page, open }) => {
   })
 
   await test.step('adds an environment variable to a container', async () => {
-    await openFirst(page, 'Deployments', 'apps/v1/deployments')
+    await openObjectFromList(page, 'Deployments', 'apps/v1/deployments')
     await page.getByRole('button', { name: /^(More actions|Actions)$/ }).click()
     await page.getByRole('menuitem', { name: 'Edit containers…' }).click()
     const dialog = page.getByRole('dialog')
@@ -61,9 +61,9 @@ test('prepares edits and deletions in dialogs', async ({ page, open }) => {
 
   await test.step('"Delete matching" requires typing the object count to confirm', async () => {
     await openInSidebar(page, 'Deployments')
-    const rows = page.getByRole('grid', { name: 'Deployments' })
-    await expect(rows.getByRole('row').nth(1)).toBeVisible()
-    await rows.focus()
+    const grid = page.getByRole('grid', { name: 'Deployments' })
+    await expect(grid.getByRole('row').nth(1)).toBeVisible()
+    await grid.focus()
     await page.keyboard.press('j')
     await page.getByRole('button', { name: /^(More actions|Actions)$/ }).click()
     await page.getByRole('menuitem', { name: 'Delete matching…' }).click()
@@ -79,7 +79,7 @@ test('prepares edits and deletions in dialogs', async ({ page, open }) => {
   })
 
   await test.step('ConfigMap keys accept text and files, and can be renamed, saved and reviewed', async () => {
-    await openFirst(page, 'ConfigMaps', 'core/v1/configmaps')
+    await openObjectFromList(page, 'ConfigMaps', 'core/v1/configmaps')
     await page.getByRole('button', { name: 'Edit keys…' }).click()
     const dialog = page.getByRole('dialog', { name: /^Keys of / })
     const newKeyField = dialog.getByRole('textbox', { name: 'New key' })

@@ -4,22 +4,22 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 import { openPods, runCommand, sidebar } from '../navigation.ts'
 
 /** Waits until the workloads are loaded, because the counts grow until then. */
-async function openOverview(page: Page): Promise<void> {
+async function waitForOverview(page: Page): Promise<void> {
   await expect(page.getByRole('list', { name: 'Pods by health' })).toContainText('CrashLoopBackOff')
   await expect(page.getByRole('region', { name: 'Workloads' })).not.toContainText(/loading|loaded|\d of \d/)
 }
 
 /** Follows a link that starts with a number, expects a list with that many rows, and goes back. */
-async function expectLinkedRowCount(page: Page, grid: string, link: Locator): Promise<void> {
+async function expectLinkedRowCount(page: Page, gridName: string, link: Locator): Promise<void> {
   const text = (await link.textContent()) ?? ''
   await link.click()
   // The header is a row too.
-  await expect(page.getByRole('grid', { name: grid }), `${grid}: ${text}`).toHaveAttribute(
+  await expect(page.getByRole('grid', { name: gridName }), `${gridName}: ${text}`).toHaveAttribute(
     'aria-rowcount',
     String(Number.parseInt(text, 10) + 1),
   )
   await page.goBack()
-  await openOverview(page)
+  await waitForOverview(page)
 }
 
 test('the counts on Overview link to filtered lists', async ({ page, open }) => {
@@ -27,18 +27,18 @@ test('the counts on Overview link to filtered lists', async ({ page, open }) => 
   await open({})
 
   await test.step('each workload count links to a list with exactly those rows', async () => {
-    await openOverview(page)
+    await waitForOverview(page)
     const kinds = ['Pods', 'Deployments', 'StatefulSets', 'DaemonSets', 'Jobs', 'CronJobs'] as const
-    let checked = 0
+    let checkedCount = 0
     for (const kind of kinds) {
       const states = page.getByRole('list', { name: `${kind} by health` }).getByRole('link')
       const count = await states.count()
       for (let index = 0; index < count; index++) {
         await expectLinkedRowCount(page, kind, states.nth(index))
-        checked++
+        checkedCount++
       }
     }
-    expect(checked).toBeGreaterThan(8)
+    expect(checkedCount).toBeGreaterThan(8)
   })
 
   await test.step('the node and PVC counts link to their rows', async () => {
@@ -62,9 +62,9 @@ test('the counts on Overview link to filtered lists', async ({ page, open }) => 
 
   await test.step('Overview works by keyboard', async () => {
     await runCommand(page, 'overview')
-    const first = page.getByRole('list', { name: 'Pods by health' }).getByRole('link').first()
-    await expect(first).toBeVisible()
-    await first.focus()
+    const firstLink = page.getByRole('list', { name: 'Pods by health' }).getByRole('link').first()
+    await expect(firstLink).toBeVisible()
+    await firstLink.focus()
     await page.keyboard.press('Enter')
     await expect(page.getByRole('grid', { name: 'Pods' })).toBeVisible()
     await expect(page).toHaveURL(/q=status/)
@@ -75,7 +75,7 @@ test('Overview shows problems and certificates', async ({ page, open }) => {
   await open()
 
   await test.step('reads TLS Secrets only on request', async () => {
-    await openOverview(page)
+    await waitForOverview(page)
     const certificates = page.getByRole('region', { name: 'Certificates' })
     await certificates.getByRole('button', { name: /^Show \d+ certificates/ }).click()
     await expect(certificates.getByText(/validating webhook CA/).first()).toBeVisible()
@@ -87,8 +87,8 @@ test('Overview shows problems and certificates', async ({ page, open }) => {
   await test.step('ranks problems and links to their causes', async () => {
     const problems = page.getByRole('region', { name: 'Problems' })
     const rows = problems.getByRole('list', { name: 'Problems' }).getByRole('listitem')
-    const denied = rows.filter({ hasText: 'ValidatingAdmissionPolicy no-latest-tag' })
-    await expect(denied.getByRole('link', { name: 'Deployment catalog' })).toBeVisible()
+    const deniedRow = rows.filter({ hasText: 'ValidatingAdmissionPolicy no-latest-tag' })
+    await expect(deniedRow.getByRole('link', { name: 'Deployment catalog' })).toBeVisible()
     await expect(
       problems.getByRole('link', { name: /\d+ risks in the admission configuration/ }),
     ).toBeVisible()
@@ -117,10 +117,10 @@ test('Overview shows problems and certificates', async ({ page, open }) => {
     await page.reload()
     await expect(tile).toHaveAttribute('aria-description', count)
 
-    await denied.getByRole('button').press('Enter')
-    await expect(denied).toContainText('images must have a tag other than latest')
+    await deniedRow.getByRole('button').press('Enter')
+    await expect(deniedRow).toContainText('images must have a tag other than latest')
     await expectAccessible(page)
-    await denied.getByRole('link', { name: 'ValidatingAdmissionPolicy no-latest-tag' }).click()
+    await deniedRow.getByRole('link', { name: 'ValidatingAdmissionPolicy no-latest-tag' }).click()
     await expect(page).toHaveURL(/validatingadmissionpolicies.*no-latest-tag/)
   })
 })

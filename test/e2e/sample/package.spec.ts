@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { cliArguments } from '#main/hosts/electron/installedCli.ts'
 import { type AsarFile, extract, readAsar } from '../../../build/package/asar.ts'
 import { maxArchiveBytes, validateContents } from '../../../build/package/contents.ts'
-import { findExecutables, isDummy, validateFuses } from '../../../build/package/fuses.ts'
+import { findExecutables, isDummyExecutable, validateFuses } from '../../../build/package/fuses.ts'
 import { packWithDummyRuntime } from '../../../build/package/unpacked.ts'
 import { root } from '../../../build/root.ts'
 import { runCommand } from '../../cluster/harness/command.ts'
@@ -14,24 +14,24 @@ import { expect, test } from '../fixtures.ts'
 import { openPods } from '../navigation.ts'
 
 let folder: string
-let packed: readonly AsarFile[]
+let packedFiles: readonly AsarFile[]
 
 test.beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'gatehouse-packed-'))
   const result = await packWithDummyRuntime(folder, { quiet: true })
   expect(result.code, result.output).toBe(0)
-  packed = await readAsar(join(folder, 'linux-unpacked/resources/app.asar'))
+  packedFiles = await readAsar(join(folder, 'linux-unpacked/resources/app.asar'))
 })
 test.afterAll(() => rm(folder, { recursive: true, force: true }))
 
 test('the package contains only the bundles and their licenses', () => {
-  for (const { path, content } of packed) console.log(`${String(content.length).padStart(9)} ${path}`)
-  const bytes = packed.reduce((sum, { content }) => sum + content.length, 0)
-  console.log(`figure package.files ${packed.length} files`)
+  for (const { path, content } of packedFiles) console.log(`${String(content.length).padStart(9)} ${path}`)
+  const bytes = packedFiles.reduce((sum, { content }) => sum + content.length, 0)
+  console.log(`figure package.files ${packedFiles.length} files`)
   console.log(`figure package.asar-bytes ${bytes} bytes must ${maxArchiveBytes}`)
   const folders = [root, join(root, '..'), homedir()].filter(dir => dir.length > 5)
-  expect(validateContents(packed, { folders })).toEqual([])
-  const licenses = packed.find(({ path }) => path === 'dist/licences.txt')?.content.toString('utf8')
+  expect(validateContents(packedFiles, { folders })).toEqual([])
+  const licenses = packedFiles.find(({ path }) => path === 'dist/licences.txt')?.content.toString('utf8')
   for (const name of ['react ', 'undici ', 'ws ', 'yaml ', 'react-aria-components ', 'Kubernetes '])
     expect(licenses).toContain(name)
 })
@@ -45,13 +45,13 @@ test('electron-builder sets the configured fuses on a dummy executable', async (
   expect(programs).toHaveLength(1)
   for (const program of programs) {
     expect(await validateFuses(program)).toEqual([])
-    expect(await isDummy(program)).toBe(true)
+    expect(await isDummyExecutable(program)).toBe(true)
   }
 })
 
 test('the packaged app runs outside the project and shows the sample cluster', async ({ page, open }) => {
   const extractDir = join(folder, 'extracted')
-  await extract(packed, extractDir)
+  await extract(packedFiles, extractDir)
   await open({ cli: join(extractDir, 'dist/main/cli.js') })
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()

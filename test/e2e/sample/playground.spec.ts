@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, sidebar } from '../navigation.ts'
 
-const object = `apiVersion: v1
+const podYaml = `apiVersion: v1
 kind: Pod
 metadata: {name: web, namespace: shop}
 spec:
@@ -40,7 +40,7 @@ test('the Playground evaluates policies and expressions', async ({ page, open })
   })
 
   await test.step('completes an expression, evaluates it during typing, and marks its errors', async () => {
-    await openPlayground(page, `?object=yaml&kind=%2Fv1%2Fpods&yaml=${encodeURIComponent(object)}`)
+    await openPlayground(page, `?object=yaml&kind=%2Fv1%2Fpods&yaml=${encodeURIComponent(podYaml)}`)
     const editor = page.getByRole('textbox', { name: 'Expression' })
     await editor.click()
     await page.keyboard.type('object.spec.containers.all(c, c.im')

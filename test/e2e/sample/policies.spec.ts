@@ -31,8 +31,8 @@ test('lists policies with their problems, bindings and violations', async ({ pag
   await expect(row(/no-latest-tag/)).toBeAttached()
   await grid.press('Home')
   await grid.press('ArrowDown')
-  const second = (await grid.locator('[aria-rowindex="3"] > :first-child').textContent()) ?? ''
-  await expect(page.getByRole('heading', { name: second, exact: true })).toBeVisible()
+  const secondPolicyName = (await grid.locator('[aria-rowindex="3"] > :first-child').textContent()) ?? ''
+  await expect(page.getByRole('heading', { name: secondPolicyName, exact: true })).toBeVisible()
   await page.getByLabel('Filter policies').fill('replica-limits')
   await details.getByRole('link', { name: /^create deployments/ }).click()
   await expect(page).toHaveURL(/kind=apps%2Fv1%2Fdeployments/)

@@ -7,7 +7,7 @@ import { catalogPod, linkChecker } from '../traceExamples.ts'
 
 const view = (page: Page): Locator => page.locator('[data-view-active]')
 const steps = (page: Page): Locator => view(page).getByRole('region', { name: 'Steps' })
-const verdicts = (page: Page): Locator => view(page).getByRole('status', { name: 'Verdict' })
+const verdict = (page: Page): Locator => view(page).getByRole('status', { name: 'Verdict' })
 const selectedStep = (page: Page): Locator => view(page).getByRole('region', { name: 'Selected step' })
 
 /** Waits for the element, then presses Tab until it has the focus. */
@@ -26,16 +26,16 @@ async function traceManifest(page: Page, text: string): Promise<void> {
   await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
   await page.keyboard.type('Trace')
   await page.keyboard.press('Enter')
-  await expect(verdicts(page)).toContainText('for any Pod')
+  await expect(verdict(page)).toContainText('for any Pod')
   await page.evaluate(yaml => navigator.clipboard.writeText(yaml), text)
   await page.keyboard.press('ControlOrMeta+v')
-  await expect(verdicts(page)).not.toContainText('for any Pod')
+  await expect(verdict(page)).not.toContainText('for any Pod')
   await expect(view(page).getByRole('textbox', { name: 'Object YAML' })).toBeFocused()
 }
 
 async function dryRun(page: Page): Promise<void> {
   await view(page).getByRole('button', { name: 'Dry run', exact: true }).press('Enter')
-  await expect(verdicts(page)).toContainText(/Dry run: /)
+  await expect(verdict(page)).toContainText(/Dry run: /)
 }
 
 /** Moves to a step with the Home and J keys. */
@@ -43,7 +43,7 @@ async function selectStep(page: Page, name: RegExp): Promise<void> {
   const step = steps(page).getByRole('button', { name })
   await expect(step).toBeVisible()
   await steps(page).press('Home')
-  for (let moved = 0; moved < 60 && (await step.getAttribute('aria-expanded')) !== 'true'; moved++)
+  for (let presses = 0; presses < 60 && (await step.getAttribute('aria-expanded')) !== 'true'; presses++)
     await page.keyboard.press('j')
   await expect(step).toBeFocused()
 }
@@ -75,7 +75,7 @@ test('diagnoses Pods blocked by an unavailable webhook with failurePolicy Fail',
     steps(page).getByRole('button', { name: /^signatures\.images.*: (denied|may deny)/ }),
   ).toBeVisible()
   await dryRun(page)
-  await expect(verdicts(page)).toContainText('Dry run: denied (500')
+  await expect(verdict(page)).toContainText('Dry run: denied (500')
   await selectStep(page, /signatures\.images/)
   await expect(selectedStep(page)).toContainText('no endpoints available for service "image-verifier"')
   await expectAccessible(page)
@@ -90,8 +90,8 @@ test('diagnoses a Deny policy that has no effect because its errors are ignored'
   await selectStep(page, policy)
   await expect(selectedStep(page)).toContainText('no such key: container')
   await dryRun(page)
-  await expect(verdicts(page)).toContainText('Dry run: allowed')
-  await expect(verdicts(page)).not.toContainText('from the prediction')
+  await expect(verdict(page)).toContainText('Dry run: allowed')
+  await expect(verdict(page)).not.toContainText('from the prediction')
   await expectAccessible(page)
   await selectStep(page, policy)
   await page.keyboard.press('Enter')
@@ -100,14 +100,14 @@ test('diagnoses a Deny policy that has no effect because its errors are ignored'
 
 test('diagnoses a rollout in which one policy denies the mutation made by another', async ({ page }) => {
   await traceManifest(page, catalogPod)
-  await expect(verdicts(page)).toContainText(/The Pod is denied.*no-latest-tag/)
+  await expect(verdict(page)).toContainText(/The Pod is denied.*no-latest-tag/)
   await selectStep(page, /ship-logs/)
   const object = view(page).getByRole('region', { name: 'Object' })
   await expect(object).toContainText('Changes by ship-logs')
   await expect(object.getByRole('table', { name: 'Object changes' })).toContainText('log-shipper:latest')
   await dryRun(page)
-  await expect(verdicts(page)).toContainText('Dry run: denied (422')
-  await expect(verdicts(page)).not.toContainText('from the prediction')
+  await expect(verdict(page)).toContainText('Dry run: denied (422')
+  await expect(verdict(page)).not.toContainText('from the prediction')
   await selectStep(page, /^no-latest-tag: denied/)
   await expect(selectedStep(page)).toContainText('images must have a tag other than latest')
   await expectAccessible(page)

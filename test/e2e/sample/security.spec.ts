@@ -1,6 +1,6 @@
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import {  test as baseTest } from '@playwright/test'
+import { test as baseTest } from '@playwright/test'
 import { startApp } from '../app.ts'
 import { expect, test } from '../fixtures.ts'
 import { openPods } from '../navigation.ts'
@@ -148,10 +148,12 @@ baseTest('the CSP blocks forbidden operations and the page monitor reports them'
     await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
     expect(errors).toEqual([])
     for (const [name, attempt, expected] of attempts) {
-      const before = errors.length
+      const previousErrorCount = errors.length
       // Only some attempts throw, so check the reported errors instead.
       await page.evaluate(attempt as (origin: string) => unknown, externalOrigin()).catch(() => null)
-      await expect.poll(() => errors.slice(before).join('\n'), { message: name }).toMatch(expected)
+      await expect
+        .poll(() => errors.slice(previousErrorCount).join('\n'), { message: name })
+        .toMatch(expected)
     }
     expect(await page.evaluate(() => 'ran' in window)).toBe(false)
     expect(requestedUrls).toEqual([])
@@ -175,7 +177,7 @@ test('the page exposes no Node.js or backend globals, and its URL has no token',
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
   const names = ['require', 'process', 'module', 'Buffer', 'global', '__dirname', 'gatehouse', 'electron']
-  expect(await page.evaluate(all => all.filter(name => name in window), names)).toEqual([])
+  expect(await page.evaluate(globalNames => globalNames.filter(name => name in window), names)).toEqual([])
   expect(page.url()).not.toContain('token')
   expect(await page.evaluate(() => [document.cookie, localStorage.length])).toEqual(['', expect.any(Number)])
 })
@@ -219,10 +221,10 @@ test('another origin cannot fetch files or open a WebSocket', async ({ page, ope
   const app = await open({})
   await openPods(page)
   await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(1)).toBeVisible()
-  const other = await browser.newPage()
-  await other.goto(externalOrigin())
+  const externalPage = await browser.newPage()
+  await externalPage.goto(externalOrigin())
   const origin = new URL(app.url).origin
-  const result = await other.evaluate(async address => {
+  const result = await externalPage.evaluate(async address => {
     const read = await fetch(address).then(
       response => response.text(),
       () => 'refused',
@@ -235,5 +237,5 @@ test('another origin cannot fetch files or open a WebSocket', async ({ page, ope
     return { read, socket }
   }, origin)
   expect(result).toEqual({ read: 'refused', socket: 'refused' })
-  await other.close()
+  await externalPage.close()
 })

@@ -20,7 +20,7 @@ async function writeKubeconfig(names: readonly string[]): Promise<string> {
   return file
 }
 
-const goTo = (page: Page, section: string) =>
+const goToSettings = (page: Page, section: string) =>
   page.evaluate(id => {
     location.hash = `#/settings/${id}`
   }, section)
@@ -67,7 +67,7 @@ test('shows every Settings section', async ({ page, open }) => {
   })
 
   await test.step('a read-only pattern previews its matches, and applies after it is added', async () => {
-    await goTo(page, 'contexts')
+    await goToSettings(page, 'contexts')
     await page.getByRole('textbox', { name: 'Read-only pattern' }).fill('*prod')
     await expect(page.getByText('2 contexts: eu-prod, us-prod')).toBeVisible()
     await page.keyboard.press('Enter')
@@ -85,7 +85,7 @@ test('shows every Settings section', async ({ page, open }) => {
     ]) {
       await page.setViewportSize(size)
       for (const section of ['kubeconfig', 'contexts', 'compare', 'shortcuts', 'storage']) {
-        await goTo(page, section)
+        await goToSettings(page, section)
         await page.getByRole('heading', { level: 2 }).first().waitFor()
         const overflowing = await page.evaluate(() =>
           [...document.querySelectorAll('main *')]
@@ -114,7 +114,7 @@ test('applies editor and shortcut settings', async ({ page, open }) => {
     const getFontSize = () =>
       page.locator('.cm-editor').evaluate(element => getComputedStyle(element).fontSize)
     expect(await getFontSize()).toBe('12px')
-    await goTo(page, 'editor')
+    await goToSettings(page, 'editor')
     await page.getByRole('checkbox', { name: 'Wrap long lines' }).press('Space')
     await page.getByRole('checkbox', { name: 'Show indentation guides' }).press('Space')
     await page.getByRole('checkbox', { name: /^Show managedFields/ }).press('Space')
@@ -136,7 +136,7 @@ test('applies editor and shortcut settings', async ({ page, open }) => {
   await test.step('a changed shortcut replaces the old key, and a key that is in use is rejected', async () => {
     await openPods(page)
     await page.getByRole('grid', { name: 'Pods' }).waitFor()
-    await goTo(page, 'shortcuts')
+    await goToSettings(page, 'shortcuts')
     await page.getByRole('button', { name: 'Change shortcut: YAML' }).press('Enter')
     await page.keyboard.press('t')
     await expect(page.getByRole('alert')).toContainText('already assigned to “Map”')
@@ -146,13 +146,13 @@ test('applies editor and shortcut settings', async ({ page, open }) => {
     await page.keyboard.press('Tab')
     await expect(page.getByRole('button', { name: 'Reassign' })).toBeFocused()
     await page.keyboard.press('Escape')
-    const change = page.getByRole('button', { name: 'Change shortcut: YAML' })
-    await expect(change).toBeFocused()
+    const changeButton = page.getByRole('button', { name: 'Change shortcut: YAML' })
+    await expect(changeButton).toBeFocused()
     await page.keyboard.press('Enter')
-    await change.press('Enter')
+    await changeButton.press('Enter')
     await expect(page.getByRole('button', { name: 'New shortcut: YAML' })).toBeFocused()
     await page.keyboard.press('b')
-    await expect(change).toBeFocused()
+    await expect(changeButton).toBeFocused()
     await expect(page.getByRole('button', { name: 'Reset shortcut: YAML' })).toBeVisible()
     await page.goBack()
     const pods = page.getByRole('grid', { name: 'Pods' })
@@ -166,7 +166,7 @@ test('applies editor and shortcut settings', async ({ page, open }) => {
     await page.keyboard.press('Escape')
     await expect(page.getByRole('dialog')).toHaveCount(0)
     await openYaml(page, 'b')
-    await goTo(page, 'shortcuts')
+    await goToSettings(page, 'shortcuts')
     await page.getByRole('button', { name: 'Reset all' }).click()
     await expect(page.getByRole('button', { name: 'Reset shortcut: YAML' })).toHaveCount(0)
   })
@@ -174,13 +174,13 @@ test('applies editor and shortcut settings', async ({ page, open }) => {
 
 test('shows storage usage, deletes stored files and imports settings', async ({ page, open }) => {
   const app = await open({ kubeconfig: await writeKubeconfig(['a']) })
-  await goTo(page, 'kubeconfig')
+  await goToSettings(page, 'kubeconfig')
   await page.getByRole('button', { name: 'Paste kubeconfig' }).click()
-  const pasted = await readFile(await writeKubeconfig(['pasted']), 'utf8')
-  await page.getByRole('dialog').getByRole('textbox').fill(pasted)
+  const kubeconfigText = await readFile(await writeKubeconfig(['pasted']), 'utf8')
+  await page.getByRole('dialog').getByRole('textbox').fill(kubeconfigText)
   await page.getByRole('dialog').getByRole('button', { name: 'Add' }).click()
   await expect(page.getByRole('list', { name: 'Loaded files' })).toContainText('pasted')
-  await goTo(page, 'storage')
+  await goToSettings(page, 'storage')
   const files = page.getByRole('list', { name: 'Files', exact: true })
   await expect(files).toContainText(/Pasted kubeconfigs.*B in 1 kubeconfigs?/)
   await page.getByRole('button', { name: 'Delete Pasted kubeconfigs' }).click()
@@ -207,7 +207,7 @@ test('shows storage usage, deletes stored files and imports settings', async ({ 
 test('lists and removes confirmation patterns, ignored fields and drafts', async ({ page, open }) => {
   const app = await open()
   await expect(page).toHaveURL(/overview$/)
-  await goTo(page, 'contexts')
+  await goToSettings(page, 'contexts')
   await page.getByRole('textbox', { name: 'Pattern that requires confirmation' }).fill('*')
   await expect(page.getByRole('region', { name: 'Contexts that require typed confirmation' })).toContainText(
     /1 context:/,
@@ -226,10 +226,10 @@ test('lists and removes confirmation patterns, ignored fields and drafts', async
   await page.keyboard.press('Control+s')
   await expect(page.getByRole('dialog').getByRole('textbox')).toBeVisible()
   await page.keyboard.press('Escape')
-  await goTo(page, 'contexts')
+  await goToSettings(page, 'contexts')
   await page.getByRole('button', { name: 'Remove * from Contexts that require typed confirmation' }).click()
   await expect(patterns.getByRole('listitem')).toHaveCount(0)
-  await goTo(page, 'storage')
+  await goToSettings(page, 'storage')
   const files = page.getByRole('list', { name: 'Files', exact: true })
   await expect(files).toContainText(/Drafts.*B in 1 draft/)
   await page.getByRole('button', { name: 'Delete Drafts' }).press('Enter')
@@ -245,7 +245,7 @@ test('lists and removes confirmation patterns, ignored fields and drafts', async
   const compare = { serverFields: true, defaults: true, paths: { pods: ['spec.nodeName'] } }
   await page.getByRole('dialog').getByRole('textbox').fill(JSON.stringify({ compare }))
   await page.getByRole('dialog').getByRole('button', { name: 'Import' }).click()
-  await goTo(page, 'compare')
+  await goToSettings(page, 'compare')
   const ignoredFields = page.getByRole('list', { name: 'Ignored fields' })
   await expect(ignoredFields).toContainText('spec.nodeName')
   await page.getByRole('checkbox', { name: 'Hide defaults' }).press('Space')

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
-import { savedSettings, startApp } from '../app.ts'
+import { readSavedSettings, startApp } from '../app.ts'
 import { type ClusterSet, startClusterSet } from '../clusterSet.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { keepTab, openPods } from '../navigation.ts'
@@ -43,12 +43,12 @@ const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' })
 const titles = (page: Page) => tabs(page).getByRole('link').allInnerTexts()
 
 /** Returns a table's scroll offset and the name in its active row. */
-function getScrollState(grid: Locator): Promise<{ readonly top: number; readonly active: string }> {
+function getScrollState(grid: Locator): Promise<{ readonly top: number; readonly activeRowName: string }> {
   return grid.evaluate(element => {
     const row = document.getElementById(element.getAttribute('aria-activedescendant') ?? '')
     return {
       top: element.scrollTop,
-      active: row?.querySelector('[aria-colindex="2"]')?.textContent ?? '',
+      activeRowName: row?.querySelector('[aria-colindex="2"]')?.textContent ?? '',
     }
   })
 }
@@ -66,7 +66,7 @@ test('lists keep their state', async ({ page, open }) => {
     for (let press = 0; press < 6; press++) await page.keyboard.press('PageDown')
     await expect(page).toHaveURL(/row=\d+/)
     // The active row is beyond the first window of rows, and Space cannot select it until it has loaded.
-    await expect.poll(async () => (await getScrollState(pods(page))).active).not.toBe('')
+    await expect.poll(async () => (await getScrollState(pods(page))).activeRowName).not.toBe('')
     await page.keyboard.press('Space')
     await expect(pods(page).getByRole('row', { selected: true })).toHaveCount(1)
     const before = await getScrollState(pods(page))
@@ -77,8 +77,8 @@ test('lists keep their state', async ({ page, open }) => {
     await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('running')
     const after = await getScrollState(pods(page))
     expect(after.top).toBe(before.top)
-    expect(after.active).toBe(before.active)
-    expect(after.active).not.toBe('')
+    expect(after.activeRowName).toBe(before.activeRowName)
+    expect(after.activeRowName).not.toBe('')
     await expect(pods(page)).toBeFocused()
     await expect(pods(page).getByRole('row', { selected: true })).toHaveCount(1)
   })
@@ -159,7 +159,7 @@ test('restores tabs, their order and scroll position after a restart without con
     await page.keyboard.press('{')
     await expect(pods(page)).toBeVisible()
     await expect
-      .poll(() => savedSettings(first))
+      .poll(() => readSavedSettings(first))
       .toMatch(/row=\d+",\s+"[^"]+\/services[^"]*"\s+\],\s+"active": 0/)
     await first.stop()
     const second = await startApp({ kubeconfig: clusters.kubeconfig, dataFolder })
@@ -212,21 +212,21 @@ test('opens, reorders and closes contexts', async ({ page, open }) => {
 
   await test.step('reorders contexts and updates their Ctrl+number shortcuts', async () => {
     for (const name of ['east', 'west']) await openByName(page, name)
-    const order = () =>
+    const getContextOrder = () =>
       rail(page)
         .getByRole('listitem')
         .getByRole('button')
         .evaluateAll(tiles => tiles.map(tile => tile.getAttribute('aria-label')))
-    await expect.poll(order).toEqual(['north', 'east', 'west'])
+    await expect.poll(getContextOrder).toEqual(['north', 'east', 'west'])
     await rail(page).getByRole('button', { name: 'west' }).focus()
     await page.keyboard.press('Alt+ArrowUp')
-    await expect.poll(order).toEqual(['north', 'west', 'east'])
+    await expect.poll(getContextOrder).toEqual(['north', 'west', 'east'])
     await page.keyboard.press('Alt+ArrowUp')
-    await expect.poll(order).toEqual(['west', 'north', 'east'])
+    await expect.poll(getContextOrder).toEqual(['west', 'north', 'east'])
     await page.keyboard.press('ControlOrMeta+3')
     await expect(page.getByRole('heading', { name: 'east', level: 1, exact: true })).toBeVisible()
     await rail(page).getByRole('button', { name: 'west' }).press('Delete')
-    await expect.poll(order).toEqual(['north', 'east'])
+    await expect.poll(getContextOrder).toEqual(['north', 'east'])
     await expectAccessible(page)
   })
 

@@ -7,7 +7,7 @@ import { goTo, openTabs, sectionTabs, sidebar } from '../navigation.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
 import { openFolds, steps, tracePath, view } from '../trace.ts'
 
-const checkout = `apiVersion: apps/v1
+const checkoutYaml = `apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: checkout
@@ -53,16 +53,16 @@ test('traces a kind and a stored object', async ({ page, open }) => {
     await expect(openTabs(page).getByText('Trace')).toHaveCount(1)
     await expect(verdict(page)).toContainText('can match this Deployment request')
     await expect(view(page).getByRole('button', { name: 'Dry run' })).toHaveCount(0)
-    const matching = steps(page).getByRole('list', { name: /^(Mutating|Validating) / })
-    await expect(matching.getByRole('link', { name: 'replica-limits' })).toBeVisible()
+    const matchingSteps = steps(page).getByRole('list', { name: /^(Mutating|Validating) / })
+    await expect(matchingSteps.getByRole('link', { name: 'replica-limits' })).toBeVisible()
 
     await page.evaluate(() => document.activeElement instanceof HTMLElement && document.activeElement.blur())
     await page.keyboard.press('j')
-    await expect(matching.getByRole('button').first()).toBeFocused()
+    await expect(matchingSteps.getByRole('button').first()).toBeFocused()
     await expect(detail(page)).toBeVisible()
     await page.keyboard.press('Escape')
     await expect(detail(page)).toHaveCount(0)
-    await matching.getByRole('button', { name: /^defaults\.sidecar/ }).press('Space')
+    await matchingSteps.getByRole('button', { name: /^defaults\.sidecar/ }).press('Space')
     await expect(detail(page)).toContainText(/Ignore.*10 s.*Not verified/)
     await steps(page)
       .getByRole('button', { name: /did not match/ })
@@ -113,7 +113,7 @@ test('traces a pasted manifest, marks the offending field and updates on edits',
   await open()
   await sidebar(page).getByRole('link', { name: 'Trace' }).click()
   await expect(verdict(page)).toContainText('denied for any Pod')
-  await page.evaluate(text => navigator.clipboard.writeText(text), checkout)
+  await page.evaluate(text => navigator.clipboard.writeText(text), checkoutYaml)
   await page.keyboard.press('ControlOrMeta+v')
   const editor = view(page).getByRole('textbox', { name: 'Object YAML' })
   await expect(editor).toBeFocused()
@@ -125,9 +125,13 @@ test('traces a pasted manifest, marks the offending field and updates on edits',
   await expect(editor.locator('.problemLine')).toHaveText('replicas: 70')
 
   await view(page).getByRole('button', { name: 'Show result' }).click()
-  const object = view(page).getByRole('table', { name: 'Object changes' })
-  await expect(object.getByRole('row', { name: /denied.*replicas: 70.*replica-limits/ })).toBeInViewport()
-  await expect(object.getByRole('row', { name: /progressDeadlineSeconds: 600 .*default/ })).toBeVisible()
+  const objectChanges = view(page).getByRole('table', { name: 'Object changes' })
+  await expect(
+    objectChanges.getByRole('row', { name: /denied.*replicas: 70.*replica-limits/ }),
+  ).toBeInViewport()
+  await expect(
+    objectChanges.getByRole('row', { name: /progressDeadlineSeconds: 600 .*default/ }),
+  ).toBeVisible()
   await expectAccessible(page)
   await detail(page).getByRole('button', { name: 'Edit field' }).click()
   await expect(editor).toBeFocused()
@@ -152,7 +156,7 @@ test('traces a pasted manifest, marks the offending field and updates on edits',
   await expect(page).toHaveURL(/kept=/)
   expect(page.url()).not.toContain('hunter2')
 
-  await goTo(page, tracePath(checkout, { op: 'patch' }))
+  await goTo(page, tracePath(checkoutYaml, { op: 'patch' }))
   await expect(view(page).getByRole('button', { name: 'patch or apply Operation' })).toBeVisible()
   await view(page)
     .getByRole('button', { name: /^Authorization 1 passed/ })
@@ -182,7 +186,7 @@ test('requires confirmation for each dry run in a read-only context', async ({ p
     await expect(page.getByRole('list', { name: 'Read-only patterns' })).toContainText('*')
     await page.getByRole('button', { name: 'All contexts' }).click()
     await openHostileContext(page)
-    await goTo(page, tracePath(checkout, { as: 'jane' }))
+    await goTo(page, tracePath(checkoutYaml, { as: 'jane' }))
     await expect(steps(page)).toBeVisible()
     const dialog = page.getByRole('dialog', { name: 'Send a dry-run request to a read-only context?' })
     for (const key of ['Escape', 'Enter']) {
@@ -224,7 +228,7 @@ test('reports the time to switch kinds', { tag: '@soak' }, async ({ page, open }
   await open()
   await goTo(page, 'whatif?kind=apps%2Fv1%2Fdeployments&ns=shop')
   await expect(steps(page)).toBeVisible()
-  const times: number[] = []
+  const durationsMs: number[] = []
   for (const [kind, resource] of [
     ['Pod', '/v1/pods'],
     ['Service', '/v1/services'],
@@ -234,8 +238,8 @@ test('reports the time to switch kinds', { tag: '@soak' }, async ({ page, open }
     ['Service', '/v1/services'],
     ['StatefulSet', 'apps/v1/statefulsets'],
   ] as const)
-    times.push(await measureKindSwitch(page, kind, resource))
-  const median = times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)] ?? 0
+    durationsMs.push(await measureKindSwitch(page, kind, resource))
+  const median = durationsMs.toSorted((a, b) => a - b)[Math.floor(durationsMs.length / 2)] ?? 0
   reportBudget('trace.another-kind', median, 'ms', 100)
 })
 
@@ -253,7 +257,7 @@ test('reports the time to move through 200 webhooks and 50 policies', { tag: '@s
         for (const { duration } of list.getEntries()) state.longest = Math.max(state.longest ?? 0, duration)
       }).observe({ type: 'longtask' })
     })
-    await goTo(page, tracePath(checkout, { webhooks: 'allow' }))
+    await goTo(page, tracePath(checkoutYaml, { webhooks: 'allow' }))
     await expect(steps(page).getByRole('button', { name: /^\d{3} did not match/ })).toBeVisible()
     await openFolds(page)
     await steps(page).press('Home')

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, runCommand } from '../navigation.ts'
 
-const cases = join(import.meta.dirname, '../../cases/trace')
-const deployment = readFileSync(join(cases, 'workloads/by-policy.yaml'), 'utf8')
+const casesDir = join(import.meta.dirname, '../../cases/trace')
+const deployment = readFileSync(join(casesDir, 'workloads/by-policy.yaml'), 'utf8')
 
 test('a complete snapshot shows that the Pods of an allowed Deployment are denied', async ({
   page,
@@ -15,26 +15,26 @@ test('a complete snapshot shows that the Pods of an allowed Deployment are denie
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('snapshot')
   await page.getByRole('option', { name: /Open snapshot or YAML/ }).click()
-  await page.getByRole('combobox', { name: 'Path' }).fill(join(cases, 'setup.yaml'))
+  await page.getByRole('combobox', { name: 'Path' }).fill(join(casesDir, 'setup.yaml'))
   await page.keyboard.press('Control+Enter')
   await expect(page).toHaveURL(/#\/c\/snapshot-/)
-  const base = /#\/c\/[^/]+/.exec(page.url())?.[0] ?? ''
+  const routePrefix = /#\/c\/[^/]+/.exec(page.url())?.[0] ?? ''
   const view = page.locator('[data-view-active]')
   const openTrace = () =>
     page.evaluate(
       hash => {
         location.hash = hash
       },
-      `${base}/whatif?object=yaml&yaml=${encodeURIComponent(deployment)}`,
+      `${routePrefix}/whatif?object=yaml&yaml=${encodeURIComponent(deployment)}`,
     )
   await openTrace()
   await expect(view).toContainText('The result for the Deployment and its Pods is unknown')
 
   await page.getByRole('button', { name: 'All contexts' }).click()
   await page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /setup/ }).click()
-  const assume = page.getByRole('checkbox', { name: /Assume complete/ })
-  await assume.click()
-  await expect(assume).toBeChecked()
+  const assumeCompleteCheckbox = page.getByRole('checkbox', { name: /Assume complete/ })
+  await assumeCompleteCheckbox.click()
+  await expect(assumeCompleteCheckbox).toBeChecked()
   await expectAccessible(page)
   await openTrace()
   await expect(view).toContainText('The Deployment is allowed, but its Pods are denied')
@@ -50,7 +50,7 @@ test('a complete snapshot shows that the Pods of an allowed Deployment are denie
 
   await page.evaluate(hash => {
     location.hash = hash
-  }, `${base}/o/apps/v1/statefulsets/shop/stored/admission`)
+  }, `${routePrefix}/o/apps/v1/statefulsets/shop/stored/admission`)
   await expect(view).toContainText('The StatefulSet and its Pods are allowed')
   await expectAccessible(page)
 })

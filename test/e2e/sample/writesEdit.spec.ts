@@ -19,41 +19,41 @@ async function setManifest(page: Page, text: string): Promise<void> {
 /** Opens a second window on the same backend to make concurrent changes. */
 async function openSecondWriter(
   page: Page,
-): Promise<{ other: Page; apply(text: string): Promise<void>; remove(): Promise<void> }> {
+): Promise<{ otherPage: Page; apply(text: string): Promise<void>; remove(): Promise<void> }> {
   const session = await page.evaluate(() => Object.entries(sessionStorage))
-  const other = await page.context().newPage()
-  await other.addInitScript(entries => {
+  const otherPage = await page.context().newPage()
+  await otherPage.addInitScript(entries => {
     for (const [name, value] of entries) sessionStorage.setItem(name, value)
   }, session)
-  await other.goto(`${new URL(page.url()).origin}/#/c/sample/journal`)
-  await expect(activeView(other)).toBeVisible()
-  const send = async () => {
+  await otherPage.goto(`${new URL(page.url()).origin}/#/c/sample/journal`)
+  await expect(activeView(otherPage)).toBeVisible()
+  const submitReview = async () => {
     await expect(
-      other.getByRole('dialog').getByRole('button', { name: /^(Apply to|Delete from)/ }),
+      otherPage.getByRole('dialog').getByRole('button', { name: /^(Apply to|Delete from)/ }),
     ).toBeEnabled()
-    await other.keyboard.press('Control+Enter')
-    await expect(other.getByRole('dialog')).toHaveCount(0)
-    await expect(other.getByRole('list', { name: 'Results' })).toContainText('done')
+    await otherPage.keyboard.press('Control+Enter')
+    await expect(otherPage.getByRole('dialog')).toHaveCount(0)
+    await expect(otherPage.getByRole('list', { name: 'Results' })).toContainText('done')
   }
   return {
-    other,
+    otherPage,
     apply: async text => {
-      await runCommand(other, 'apply yaml')
-      await expect(manifest(other)).toBeVisible()
-      await setManifest(other, text)
-      await other.keyboard.press('Control+s')
-      await send()
+      await runCommand(otherPage, 'apply yaml')
+      await expect(manifest(otherPage)).toBeVisible()
+      await setManifest(otherPage, text)
+      await otherPage.keyboard.press('Control+s')
+      await submitReview()
     },
     remove: async () => {
-      await other.evaluate(hash => {
+      await otherPage.evaluate(hash => {
         location.hash = hash
       }, sharedConfigMapUrl)
-      await expect(activeView(other).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
-      await activeView(other).getByRole('button', { name: 'More actions' }).press('Enter')
-      await other.getByRole('menuitem', { name: /^Delete/ }).press('Enter')
-      const dialog = other.getByRole('dialog', { name: /^Delete / })
+      await expect(activeView(otherPage).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
+      await activeView(otherPage).getByRole('button', { name: 'More actions' }).press('Enter')
+      await otherPage.getByRole('menuitem', { name: /^Delete/ }).press('Enter')
+      const dialog = otherPage.getByRole('dialog', { name: /^Delete / })
       await dialog.getByRole('button', { name: 'Review' }).press('Enter')
-      await send()
+      await submitReview()
     },
   }
 }
@@ -62,7 +62,7 @@ const configMapYaml = (data: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: shared\n  namespace: shop\ndata:\n${data}`
 
 /** Opens the shared ConfigMap for editing, changes a value and adds a comment. */
-async function editShared(page: Page): Promise<void> {
+async function editSharedConfigMap(page: Page): Promise<void> {
   await page.evaluate(hash => {
     location.hash = hash
   }, sharedConfigMapUrl)
@@ -76,11 +76,11 @@ async function editShared(page: Page): Promise<void> {
 test('merges concurrent edits to the same object', async ({ page, open }) => {
   await open()
   await goTo(page, 'journal')
-  const { other, apply, remove } = await openSecondWriter(page)
+  const { otherPage, apply, remove } = await openSecondWriter(page)
 
   await test.step('prompts to resolve conflicts and preserves the draft across a reload', async () => {
     await apply(configMapYaml('  color: green\n  size: small\n'))
-    await editShared(page)
+    await editSharedConfigMap(page)
     await apply(configMapYaml('  color: blue\n  size: large\n'))
     const conflicts = activeView(page).getByRole('region', { name: 'Merge conflicts' })
     await expect(conflicts).toContainText('data.color')
@@ -106,10 +106,10 @@ test('merges concurrent edits to the same object', async ({ page, open }) => {
   })
 
   await test.step('two windows share a draft, which is kept when the other window deletes the object', async () => {
-    await other.goto(page.url())
-    await expect(manifest(other)).toContainText('# draft comment')
-    await manifest(other).press('ControlOrMeta+End')
-    await other.keyboard.insertText('# from the other window')
+    await otherPage.goto(page.url())
+    await expect(manifest(otherPage)).toContainText('# draft comment')
+    await manifest(otherPage).press('ControlOrMeta+End')
+    await otherPage.keyboard.insertText('# from the other window')
     await expect(manifest(page)).toContainText('# from the other window')
     await remove()
     await expect(activeView(page).getByText('The object was deleted from the cluster')).toBeVisible()
@@ -178,10 +178,10 @@ test('edits a Deployment', async ({ page, open, context }) => {
       `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: cart\n  namespace: shop\nspec:\n  selector:\n    matchLabels:\n      app: ${app}\n`
     await setManifest(page, deploymentYaml('other'))
     await page.keyboard.press('Control+s')
-    const changes = activeView(page).getByRole('region', { name: 'Preview' })
-    const recreate = changes.getByRole('button', { name: 'Delete and recreate…' })
+    const preview = activeView(page).getByRole('region', { name: 'Preview' })
+    const recreate = preview.getByRole('button', { name: 'Delete and recreate…' })
     await expect(recreate).toBeVisible()
-    await expect(changes).toContainText('spec.selector')
+    await expect(preview).toContainText('spec.selector')
     await expectAccessible(page)
     await recreate.press('Enter')
     const dialog = page.getByRole('dialog')
@@ -210,14 +210,17 @@ test('shows errors in the editor', async ({ page, open }) => {
 
   await test.step('a denial in the review links to its policy', async () => {
     const labels = '{app: big}'
-    const denied = `apiVersion: apps/v1
+    const deniedYaml = `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: big, namespace: shop, labels: {team: shop}}
 spec:
   replicas: 500
   selector: {matchLabels: ${labels}}
   template: {metadata: {labels: ${labels}}, spec: {containers: [{name: app, image: 'app:1'}]}}`
-    await setManifest(page, `${configMapYaml('  color: green\n').replace('shared', 'allowed')}---\n${denied}`)
+    await setManifest(
+      page,
+      `${configMapYaml('  color: green\n').replace('shared', 'allowed')}---\n${deniedYaml}`,
+    )
     await page.keyboard.press('Control+s')
     const dialog = page.getByRole('dialog')
     await dialog.getByRole('button', { name: /^Details of .*Deployment/ }).click()

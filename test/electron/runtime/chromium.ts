@@ -32,7 +32,7 @@ export class Chromium {
     })
   }
 
-  static async launch(profile: string): Promise<Chromium> {
+  static async launch(userDataDir: string): Promise<Chromium> {
     const { NODE_CHANNEL_FD: _channel, ...env } = process.env
     const child = spawn(
       // mock.ts sets GATEHOUSE_CHROMIUM, because importing Playwright would slow down startup.
@@ -41,7 +41,7 @@ export class Chromium {
         ...launchOptions.args,
         '--headless=new',
         '--remote-debugging-port=0',
-        `--user-data-dir=${profile}`,
+        `--user-data-dir=${userDataDir}`,
         '--no-default-browser-check',
         '--hide-scrollbars',
         '--mute-audio',

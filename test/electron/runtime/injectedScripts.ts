@@ -140,15 +140,15 @@ function initPreload(
     for (const listener of [...(listeners.get(channel) ?? [])]) listener({}, ...args)
   })
   const send = (message: object): void => {
-    const toMain = Reflect.get(globalThis, binding) as (text: string) => void
-    toMain(JSON.stringify(message))
+    const sendToMain = Reflect.get(globalThis, binding) as (text: string) => void
+    sendToMain(JSON.stringify(message))
   }
   const watchTitle = (): void => {
-    let last = ''
+    let lastTitle = ''
     const sendTitle = (): void => {
-      if (document.title === last) return
-      last = document.title
-      send({ title: last })
+      if (document.title === lastTitle) return
+      lastTitle = document.title
+      send({ title: lastTitle })
     }
     sendTitle()
     new MutationObserver(sendTitle).observe(document.head, {

@@ -131,8 +131,8 @@ class Menu {
   getMenuItemById(id: string): MenuItem | null {
     for (const item of this.items) {
       if (item.id === id) return item
-      const inner = item.submenu?.getMenuItemById(id) ?? null
-      if (inner !== null) return inner
+      const submenuItem = item.submenu?.getMenuItemById(id) ?? null
+      if (submenuItem !== null) return submenuItem
     }
     return null
   }

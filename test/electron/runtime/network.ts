@@ -12,10 +12,10 @@ type Filter = (details: RequestDetails, callback: (result: { readonly cancel?: b
 type RequestHandler = (contents: null, permission: string, callback: (isGranted: boolean) => void) => void
 type CheckHandler = (contents: null, permission: string, origin: string, details: object) => boolean
 
-const handlers = new Map<string, ProtocolHandler>()
-let filter: Filter | null = null
-let permissionRequest: RequestHandler | null = null
-let permissionCheck: CheckHandler | null = null
+const protocolHandlers = new Map<string, ProtocolHandler>()
+let requestFilter: Filter | null = null
+let permissionRequestHandler: RequestHandler | null = null
+let permissionCheckHandler: CheckHandler | null = null
 let isReady = false
 
 /** Called when the app is ready. Schemes cannot be registered afterward. */
@@ -39,14 +39,14 @@ export const protocol = strict('protocol', {
   },
   handle: (scheme: string, handler: ProtocolHandler) => {
     if (!isReady) throw new Error('Protocol handlers must be added after the app is ready.')
-    handlers.set(scheme, handler)
+    protocolHandlers.set(scheme, handler)
   },
 })
 
 class Session extends StrictEmitter {
   readonly webRequest = strict('session.webRequest', {
     onBeforeRequest: (listener: Filter) => {
-      filter = listener
+      requestFilter = listener
     },
   })
 
@@ -55,11 +55,11 @@ class Session extends StrictEmitter {
   }
 
   setPermissionRequestHandler(handler: RequestHandler): void {
-    permissionRequest = handler
+    permissionRequestHandler = handler
   }
 
   setPermissionCheckHandler(handler: CheckHandler): void {
-    permissionCheck = handler
+    permissionCheckHandler = handler
   }
 
   setDevicePermissionHandler(handler: (details: object) => boolean): void {
@@ -81,10 +81,10 @@ export const net = strict('net', {
 
 /** Calls the app's two permission handlers. They must agree, because the browser uses only one. */
 export async function isGranted(permission: string, origin: string): Promise<boolean> {
-  const checkResult = permissionCheck === null || permissionCheck(null, permission, origin, {})
-  const request = permissionRequest
-  if (request === null) return checkResult
-  const requestResult = await new Promise<boolean>(resolve => request(null, permission, resolve))
+  const checkResult = permissionCheckHandler === null || permissionCheckHandler(null, permission, origin, {})
+  const requestHandler = permissionRequestHandler
+  if (requestHandler === null) return checkResult
+  const requestResult = await new Promise<boolean>(resolve => requestHandler(null, permission, resolve))
   if (requestResult !== checkResult)
     throw new Error(`The two permission handlers disagree about ${permission}.`)
   return requestResult
@@ -92,12 +92,12 @@ export async function isGranted(permission: string, origin: string): Promise<boo
 
 /** Passes a page request through the app's filter and protocol handlers. There is no network. */
 export async function handleRequest(details: RequestDetails): Promise<Response | 'blocked' | 'no network'> {
-  const listener = filter
+  const listener = requestFilter
   if (listener !== null) {
     const { cancel } = await new Promise<{ readonly cancel?: boolean }>(resolve => listener(details, resolve))
     if (cancel === true) return 'blocked'
   }
-  const handler = handlers.get(new URL(details.url).protocol.replace(':', ''))
+  const handler = protocolHandlers.get(new URL(details.url).protocol.replace(':', ''))
   return handler === undefined
     ? 'no network'
     : handler(new Request(details.url, { method: details.method === 'HEAD' ? 'HEAD' : 'GET' }))

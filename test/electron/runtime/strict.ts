@@ -47,16 +47,16 @@ export class StrictEmitter extends EventEmitter {
   }
 
   override on(name: string, listener: (...args: never[]) => void): this {
-    this.#check(name)
+    this.#assertKnownEvent(name)
     return super.on(name, listener as () => void)
   }
 
   override once(name: string, listener: (...args: never[]) => void): this {
-    this.#check(name)
+    this.#assertKnownEvent(name)
     return super.once(name, listener as () => void)
   }
 
-  #check(name: string): void {
+  #assertKnownEvent(name: string): void {
     if (!this.#events.has(name)) throw new Error(`The Electron mock never emits “${name}” of ${this.#owner}.`)
   }
 }

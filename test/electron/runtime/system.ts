@@ -66,14 +66,14 @@ export const powerMonitor = strict(
   new StrictEmitter('powerMonitor', ['suspend', 'resume', 'lock-screen', 'unlock-screen', 'shutdown']),
 )
 
-const unhandled = (method: string) => (): never => {
+const createThrowingStub = (method: string) => (): never => {
   throw new Error(`The test did not stub ${method}.`)
 }
 
 type ShowDialog = (...args: { readonly message?: string; readonly defaultPath?: string }[]) => unknown
 
-let messageBox: ShowDialog = unhandled('dialog.showMessageBox')
-let openDialog: ShowDialog = unhandled('dialog.showOpenDialog')
+let messageBox: ShowDialog = createThrowingStub('dialog.showMessageBox')
+let openDialog: ShowDialog = createThrowingStub('dialog.showOpenDialog')
 
 export const clipboard = strict('clipboard', {
   writeText: (text: string) => {
@@ -105,6 +105,6 @@ export const dialog = strict('dialog', {
 })
 
 export const shell = strict('shell', {
-  openExternal: unhandled('shell.openExternal'),
-  showItemInFolder: unhandled('shell.showItemInFolder'),
+  openExternal: createThrowingStub('shell.openExternal'),
+  showItemInFolder: createThrowingStub('shell.showItemInFolder'),
 })

@@ -76,7 +76,7 @@ export class WebContents extends StrictEmitter {
   /** Must be called before the first document loads. */
   async prepare(preload: string): Promise<void> {
     const token = randomBytes(12).toString('hex')
-    const script = (source: string, worldName?: string) =>
+    const addScript = (source: string, worldName?: string) =>
       this.command('Page.addScriptToEvaluateOnNewDocument', {
         source,
         ...(worldName === undefined ? {} : { worldName }),
@@ -89,10 +89,10 @@ export class WebContents extends StrictEmitter {
       this.command('Fetch.enable', { patterns: [{ urlPattern: '*' }] }),
       this.command('Runtime.addBinding', { name: sendBinding, executionContextName: preloadContextName }),
       this.command('Emulation.setFocusEmulationEnabled', { enabled: true }),
-      script(buildPageScript(token)),
+      addScript(buildPageScript(token)),
       process.env.MOCK_ELECTRON_PLATFORM === 'darwin' &&
-        script("Object.defineProperty(navigator, 'platform', { value: 'MacIntel' })"),
-      script(buildPreloadScript(token, readFileSync(preload, 'utf8')), preloadContextName),
+        addScript("Object.defineProperty(navigator, 'platform', { value: 'MacIntel' })"),
+      addScript(buildPreloadScript(token, readFileSync(preload, 'utf8')), preloadContextName),
     ])
   }
 

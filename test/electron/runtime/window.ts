@@ -62,7 +62,7 @@ export interface WindowHost {
 
 let windowHost: WindowHost | null = null
 const windows = new Set<BrowserWindow>()
-let focused: BrowserWindow | null = null
+let focusedWindow: BrowserWindow | null = null
 let nextId = 1
 
 export function setWindowHost(host: WindowHost): void {
@@ -85,7 +85,7 @@ export class BrowserWindow extends StrictEmitter {
   #isDestroyed = false
   #title: string
   #backgroundColor: string
-  #target = ''
+  #targetId = ''
   readonly #contents = new WebContents()
   readonly #url = Promise.withResolvers<string>()
 
@@ -128,7 +128,7 @@ export class BrowserWindow extends StrictEmitter {
   }
 
   static getFocusedWindow(): BrowserWindow | null {
-    return focused
+    return focusedWindow
   }
 
   async #open({ chromium }: WindowHost): Promise<void> {
@@ -136,7 +136,7 @@ export class BrowserWindow extends StrictEmitter {
       url: 'about:blank',
       newWindow: true,
     })
-    this.#target = targetId
+    this.#targetId = targetId
     if (this.#isDestroyed) return void (await chromium.send('Target.closeTarget', { targetId }))
     const { sessionId } = await chromium.send<{ sessionId: string }>('Target.attachToTarget', {
       targetId,
@@ -161,7 +161,7 @@ export class BrowserWindow extends StrictEmitter {
   }
 
   get target(): string {
-    return this.#target
+    return this.#targetId
   }
 
   async loadURL(url: string): Promise<void> {
@@ -260,17 +260,17 @@ export class BrowserWindow extends StrictEmitter {
   }
 
   focus(): void {
-    if (focused === this || this.#isDestroyed) return
-    focused = this
+    if (focusedWindow === this || this.#isDestroyed) return
+    focusedWindow = this
     this.emit('focus')
   }
 
   blur(): void {
-    if (focused === this) focused = null
+    if (focusedWindow === this) focusedWindow = null
   }
 
   isFocused(): boolean {
-    return focused === this
+    return focusedWindow === this
   }
 
   isVisible(): boolean {
@@ -315,7 +315,7 @@ export class BrowserWindow extends StrictEmitter {
     windows.delete(this)
     this.blur()
     this.#contents.destroy()
-    void windowHost?.chromium.send('Target.closeTarget', { targetId: this.#target }).catch(() => undefined)
+    void windowHost?.chromium.send('Target.closeTarget', { targetId: this.#targetId }).catch(() => undefined)
     this.emit('closed')
     allWindows().at(-1)?.focus()
     windowHost?.onWindowClosed()

@@ -12,7 +12,7 @@ export interface RunOptions {
   /** Called with the process as soon as it starts. */
   readonly onStart?: (child: ChildProcessWithoutNullStreams) => void
   /** Called once, when the output contains the text. */
-  readonly when?: readonly [string, (child: ChildProcessWithoutNullStreams) => unknown]
+  readonly onOutput?: readonly [string, (child: ChildProcessWithoutNullStreams) => unknown]
 }
 
 /** Runs kubectl or Gatehouse and lets the test react while it is running. */
@@ -22,22 +22,27 @@ export async function runClient(
   home: string,
   options: RunOptions,
 ): Promise<{ readonly code: number | null; readonly output: string }> {
-  const line = [
+  const argv = [
     ...(client === 'kubectl' ? [await ensureBinary(), 'kubectl'] : [process.execPath, builtCli]),
     ...args,
   ]
-  const quoted = line.map(word => `'${word.replaceAll("'", "'\\''")}'`).join(' ')
-  const [command = '', ...rest] = options.terminal ? ['script', '-qec', `exec ${quoted}`, '/dev/null'] : line
-  const child = spawn(command, rest, { env: { ...isolatedEnv(home), ...options.env }, timeout: 100_000 })
+  const shellCommand = argv.map(word => `'${word.replaceAll("'", "'\\''")}'`).join(' ')
+  const [command = '', ...commandArgs] = options.terminal
+    ? ['script', '-qec', `exec ${shellCommand}`, '/dev/null']
+    : argv
+  const child = spawn(command, commandArgs, {
+    env: { ...isolatedEnv(home), ...options.env },
+    timeout: 100_000,
+  })
   options.onStart?.(child)
   let output = ''
-  let { when } = options
+  let { onOutput } = options
   for (const stream of [child.stdout, child.stderr]) {
     stream.on('data', chunk => {
       output += chunk
-      if (when === undefined || !output.includes(when[0])) return
-      when[1](child)
-      when = undefined
+      if (onOutput === undefined || !output.includes(onOutput[0])) return
+      onOutput[1](child)
+      onOutput = undefined
     })
   }
   const [code] = await once(child, 'close')

@@ -24,11 +24,11 @@ import { type Route, startGateway } from './gateway.ts'
 
 const runCli = warmCli()
 const folder = fs.mkdtempSync(join(tmpdir(), 'gatehouse-connect-'))
-const root = new TestCa('root')
-const intermediate = new TestCa('intermediate', root)
-const serving = intermediate.issue('IP:127.0.0.1')
+const rootCa = new TestCa('root')
+const intermediateCa = new TestCa('intermediate', rootCa)
+const serverCert = intermediateCa.issue('IP:127.0.0.1')
 const admin = { token: 'admin-token' }
-const signIn = printCredential(admin)
+const signInScript = printCredential(admin)
 const cleanups: (() => unknown)[] = []
 let cluster: Cluster
 
@@ -59,13 +59,13 @@ const passThrough: Route = (_request, _response, forward) => forward()
 
 async function gatewayConfig(
   route: Route,
-  { user = admin, tls = serving, fields }: { user?: object; tls?: PemPair | null; fields?: object } = {},
+  { user = admin, tls = serverCert, fields }: { user?: object; tls?: PemPair | null; fields?: object } = {},
 ): Promise<string> {
   const { url, stop } = await startGateway(cluster, tls, route)
   cleanups.push(stop)
   return writeTempFile(
     singleContext(
-      { server: url, 'certificate-authority-data': btoa(intermediate.pair.cert), ...fields },
+      { server: url, 'certificate-authority-data': btoa(intermediateCa.pair.cert), ...fields },
       user,
     ),
   )
@@ -73,19 +73,19 @@ async function gatewayConfig(
 
 /** Starts a new process only for kubectl, and for cases that need control over the process. */
 async function run(client: Client, args: readonly string[], config: string, options?: RunOptions) {
-  const line = [...args, '--kubeconfig', config]
+  const fullArgs = [...args, '--kubeconfig', config]
   if (client === 'kubectl' || options !== undefined)
-    return runClient(client, line, dirname(config), options ?? {})
-  const { code, stdout, stderr } = await runCli(line, { home: dirname(config) })
+    return runClient(client, fullArgs, dirname(config), options ?? {})
+  const { code, stdout, stderr } = await runCli(fullArgs, { home: dirname(config) })
   return { code, output: stderr + stdout }
 }
 
-const get = (client: Client, config: string, options?: RunOptions) =>
+const getNamespaces = (client: Client, config: string, options?: RunOptions) =>
   run(client, ['get', 'namespaces'], config, options)
-const result = (code: number, output: RegExp) => ({ code, output: expect.stringMatching(output) })
+const expectedResult = (code: number, output: RegExp) => ({ code, output: expect.stringMatching(output) })
 
 async function expectRows(client: Client, config: string, options?: RunOptions): Promise<void> {
-  expect(await get(client, config, options)).toEqual(result(0, /kube-system/))
+  expect(await getNamespaces(client, config, options)).toEqual(expectedResult(0, /kube-system/))
 }
 
 function apply(client: Client, config: string, name: string, data: object) {
@@ -98,15 +98,15 @@ function apply(client: Client, config: string, name: string, data: object) {
 
 async function expectApplied(client: Client, config: string): Promise<void> {
   const name = randomUUID()
-  expect(await apply(client, config, name, { a: '1' })).toEqual(result(0, new RegExp(name)))
+  expect(await apply(client, config, name, { a: '1' })).toEqual(expectedResult(0, new RegExp(name)))
   expect((await cluster.kubectl(['get', 'configmap', name, '-o', 'jsonpath={.data.a}'])).stdout).toBe('1')
 }
 
-function retryOnce(status: number, matches: (request: IncomingMessage) => boolean): Route {
-  const seen = new Set<string | undefined>()
+function failOnceWithRetryAfter(status: number, matches: (request: IncomingMessage) => boolean): Route {
+  const failedUrls = new Set<string | undefined>()
   return (request, response, forward) => {
-    if (!matches(request) || seen.has(request.url)) return forward()
-    seen.add(request.url)
+    if (!matches(request) || failedUrls.has(request.url)) return forward()
+    failedUrls.add(request.url)
     return json(response, status, { kind: 'Status', apiVersion: 'v1', code: status }, { 'retry-after': '1' })
   }
 }
@@ -124,16 +124,16 @@ test.concurrent.each(['kubectl', 'gatehouse'] as const)('waits 35 s for a list: 
 )
 
 async function startOidc(): Promise<{ issuer: TestIssuer; config: string }> {
-  const issuer = await new TestIssuer(serving).listen()
+  const issuer = await new TestIssuer(serverCert).listen()
   cleanups.push(() => issuer.close())
-  return { issuer, config: await gatewayConfig(passThrough, { user: issuer.user(intermediate.pair.cert) }) }
+  return { issuer, config: await gatewayConfig(passThrough, { user: issuer.user(intermediateCa.pair.cert) }) }
 }
 
 testBothClients('shares rotating OIDC tokens with the other client', async client => {
   const { issuer, config } = await startOidc()
   await expectRows(client, config)
-  const expired = `e30.${Buffer.from('{"exp":1}').toString('base64url')}.eA`
-  fs.writeFileSync(config, fs.readFileSync(config, 'utf8').replace(issuer.idToken, expired))
+  const expiredToken = `e30.${Buffer.from('{"exp":1}').toString('base64url')}.eA`
+  fs.writeFileSync(config, fs.readFileSync(config, 'utf8').replace(issuer.idToken, expiredToken))
   await expectRows(client === 'kubectl' ? 'gatehouse' : 'kubectl', config)
   await expectRows(client, config)
   expect(issuer.refreshes).toBe(2)
@@ -142,7 +142,7 @@ testBothClients('shares rotating OIDC tokens with the other client', async clien
 test('an interrupted OIDC refresh locks kubectl out until the tokens are saved', async () => {
   const { issuer, config } = await startOidc()
   let kubectlError = ''
-  const { code } = await get('gatehouse', config, {
+  const { code } = await getNamespaces('gatehouse', config, {
     onStart: child => {
       issuer.onRefresh = async () => {
         child.kill('SIGINT')
@@ -162,19 +162,21 @@ test('an interrupted OIDC refresh locks kubectl out until the tokens are saved',
 const whileExists = (path: string): string => `while [ -e ${path} ]; do sleep 0.2; done`
 
 testBothClients('shows a device code while the plugin waits', client => {
-  const pending = writeTempFile('')
-  const config = directConfig(execUser(`echo 'Enter WXYZ-1234' >&2; ${whileExists(pending)}; ${signIn}`))
-  return expectRows(client, config, { when: ['WXYZ-1234', () => fs.rmSync(pending)] })
+  const waitFile = writeTempFile('')
+  const config = directConfig(
+    execUser(`echo 'Enter WXYZ-1234' >&2; ${whileExists(waitFile)}; ${signInScript}`),
+  )
+  return expectRows(client, config, { onOutput: ['WXYZ-1234', () => fs.rmSync(waitFile)] })
 })
 
 testBothClients('continues when a helper keeps standard error open', client => {
-  const pending = writeTempFile('')
-  const config = directConfig(execUser(`(${whileExists(pending)}) >/dev/null & ${signIn}`))
-  return expectRows(client, config, { when: ['kube-system', () => fs.rmSync(pending)] })
+  const waitFile = writeTempFile('')
+  const config = directConfig(execUser(`(${whileExists(waitFile)}) >/dev/null & ${signInScript}`))
+  return expectRows(client, config, { onOutput: ['kube-system', () => fs.rmSync(waitFile)] })
 })
 
 const isScriptMissing = process.platform !== 'linux'
-for (const [interactiveMode, interactive, read] of [
+for (const [interactiveMode, interactive, readCommand] of [
   ['IfAvailable', true, '[ -t 0 ] && [ -t 2 ] && read code'],
   ['Always', true, 'stty -echo && read code && stty echo'],
   ['Never', false, '[ ! -t 0 ] && read code </dev/tty'],
@@ -182,10 +184,10 @@ for (const [interactiveMode, interactive, read] of [
   testBothClients(
     `prompts in a terminal with interactiveMode ${interactiveMode}`,
     client => {
-      const script = `printf 'MFA code: ' >&2; ${read} && [ "$code" = 123456 ] && echo "$KUBERNETES_EXEC_INFO" | grep -q '"interactive":${interactive}' && ${signIn}`
+      const script = `printf 'MFA code: ' >&2; ${readCommand} && [ "$code" = 123456 ] && echo "$KUBERNETES_EXEC_INFO" | grep -q '"interactive":${interactive}' && ${signInScript}`
       return expectRows(client, directConfig(execUser(script, { interactiveMode })), {
         terminal: true,
-        when: ['MFA code', child => child.stdin.write('123456\n')],
+        onOutput: ['MFA code', child => child.stdin.write('123456\n')],
       })
     },
     isScriptMissing,
@@ -197,26 +199,30 @@ testBothClients(
   async client => {
     const config = directConfig(execUser('printf Code: >&2; read code'))
     expect(
-      (await get(client, config, { terminal: true, when: ['Code:', child => child.stdin.write('\x03')] }))
-        .code,
+      (
+        await getNamespaces(client, config, {
+          terminal: true,
+          onOutput: ['Code:', child => child.stdin.write('\x03')],
+        })
+      ).code,
     ).toBe(130)
   },
   isScriptMissing,
 )
 
 testBothClients('interactiveMode Always fails without a terminal', async client =>
-  expect(await get(client, directConfig(execUser(signIn, { interactiveMode: 'Always' })))).toEqual(
-    result(1, /standard input is not a terminal/),
-  ),
+  expect(
+    await getNamespaces(client, directConfig(execUser(signInScript, { interactiveMode: 'Always' }))),
+  ).toEqual(expectedResult(1, /standard input is not a terminal/)),
 )
 
 testBothClients("prefers the terminal's PATH to the login shell's", client => {
-  const [right, wrong] = [signIn, 'exit 1'].map(script =>
+  const [workingHelperDir, failingHelperDir] = [signInScript, 'exit 1'].map(script =>
     dirname(writeTempFile(`#!/bin/sh\n${script}\n`, 'helper')),
   )
-  const HOME = dirname(writeTempFile(`export PATH=${wrong}:$PATH\n`, '.profile'))
+  const HOME = dirname(writeTempFile(`export PATH=${failingHelperDir}:$PATH\n`, '.profile'))
   return expectRows(client, directConfig(execUser('', { command: 'helper' })), {
-    env: { HOME, SHELL: '/bin/sh', PATH: `${right}:${process.env.PATH}` },
+    env: { HOME, SHELL: '/bin/sh', PATH: `${workingHelperDir}:${process.env.PATH}` },
   })
 })
 
@@ -232,24 +238,24 @@ testBothClients('accepts a YAML credential without a kind', client =>
 testBothClients('skips the plugin of a user with a client certificate', async client => {
   const user = {
     ...execUser('exit 1'),
-    'client-certificate-data': btoa(serving.cert),
-    'client-key-data': btoa(serving.key),
+    'client-certificate-data': btoa(serverCert.cert),
+    'client-key-data': btoa(serverCert.key),
   }
   await expectRows(client, await gatewayConfig(passThrough, { user }))
 })
 
 testBothClients('reads a duplicate key, a stray client key and a trailing document marker', client => {
-  const text = fs.readFileSync(directConfig({ ...admin, 'client-key-data': btoa(serving.key) }), 'utf8')
+  const text = fs.readFileSync(directConfig({ ...admin, 'client-key-data': btoa(serverCert.key) }), 'utf8')
   return expectRows(client, writeTempFile(`current-context: old\n${text}---\n`))
 })
 
 for (const [name, user] of Object.entries({ token: admin, plugin: execUser('exit 1') })) {
   testBothClients(`uses no ${name} over plain HTTP`, async client => {
-    const sent = new Set<string | undefined>()
+    const authHeaders = new Set<string | undefined>()
     const record: Route = (request, _response, forward) =>
-      sent.add(request.headers.authorization) && forward()
+      authHeaders.add(request.headers.authorization) && forward()
     await expectRows(client, await gatewayConfig(record, { user, tls: null }))
-    expect([...sent]).toEqual([undefined])
+    expect([...authHeaders]).toEqual([undefined])
   })
 }
 
@@ -257,23 +263,23 @@ for (const key of ['P-521', 'Ed25519'] as const) {
   testBothClients(`trusts an intermediate CA and a server with a ${key} key`, async client =>
     expectRows(
       client,
-      await gatewayConfig(passThrough, { tls: intermediate.issue('IP:127.0.0.1', { key }) }),
+      await gatewayConfig(passThrough, { tls: intermediateCa.issue('IP:127.0.0.1', { key }) }),
     ),
   )
 }
 
 testBothClients("does not trust the intermediate CA's parent", async client =>
-  expect(await get(client, await gatewayConfig(passThrough, { tls: root.issue('IP:127.0.0.1') }))).toEqual(
-    result(1, /unknown authority|not signed by the CA/),
-  ),
+  expect(
+    await getNamespaces(client, await gatewayConfig(passThrough, { tls: rootCa.issue('IP:127.0.0.1') })),
+  ).toEqual(expectedResult(1, /unknown authority|not signed by the CA/)),
 )
 
 for (const names of ['', 'IP:127.0.0.1']) {
   testBothClients(`ignores the common name when the SANs are "${names}"`, async client => {
-    const tls = intermediate.issue(names, { subject: '/CN=localhost' })
+    const tls = intermediateCa.issue(names, { subject: '/CN=localhost' })
     const config = await gatewayConfig(passThrough, { tls, fields: { 'tls-server-name': 'localhost' } })
-    expect(await get(client, config)).toEqual(
-      result(
+    expect(await getNamespaces(client, config)).toEqual(
+      expectedResult(
         1,
         /x509: certificate|no subject alternative names|is for a different hostname|is not valid for/,
       ),
@@ -282,15 +288,15 @@ for (const names of ['', 'IP:127.0.0.1']) {
 }
 
 testBothClients('retries throttled reads, including the first', async client =>
-  expectRows(client, await gatewayConfig(retryOnce(429, () => true))),
+  expectRows(client, await gatewayConfig(failOnceWithRetryAfter(429, () => true))),
 )
 
 testBothClients('retries a 503 with Retry-After', async client =>
-  expectRows(client, await gatewayConfig(retryOnce(503, isList))),
+  expectRows(client, await gatewayConfig(failOnceWithRetryAfter(503, isList))),
 )
 
 testBothClients('retries a throttled write', async client =>
-  expectApplied(client, await gatewayConfig(retryOnce(429, ({ method }) => method === 'PATCH'))),
+  expectApplied(client, await gatewayConfig(failOnceWithRetryAfter(429, ({ method }) => method === 'PATCH'))),
 )
 
 testBothClients('decompresses errors', async client => {

@@ -1,4 +1,4 @@
-/** Collects the facts that each view and command reports, and finds contradictions. */
+/** Collects what each view and command claims, and finds contradictions. */
 
 import type { ClusterProblem, ResourceMap } from '#shared/ipc/index.ts'
 import { healthOf } from '#shared/kinds/index.ts'
@@ -24,24 +24,27 @@ export type Statement = readonly [topic: string, value: unknown]
 export type Sources = Readonly<Record<string, () => Promise<readonly Statement[]>>>
 
 const configurations = [ingressWebhook, injectorWebhook, gatekeeperWebhook]
-const dependencies = [...configurations, apiService, databaseCrd].map(idOf)
-const policies = [replicaLimit, costCenter].map(({ policy }) => policy.metadata.name)
+const dependencyIds = [...configurations, apiService, databaseCrd].map(idOf)
+const policyNames = [replicaLimit, costCenter].map(({ policy }) => policy.metadata.name)
 const releaseId = idOf({ kind: 'HelmRelease', ...release })
 
-const failing = (id: string, isFailing: boolean): Statement => [`is ${id} failing`, isFailing]
+const failingStatement = (id: string, isFailing: boolean): Statement => [`is ${id} failing`, isFailing]
 /** A quota that denies as intended causes a problem, but has no cause of its own. */
-const cause = (object: ObjectName, title = 'none'): Statement => [
+const causeStatement = (object: ObjectName, title = 'none'): Statement => [
   `cause of ${idOf(object)}`,
   object.kind === 'ResourceQuota' ? 'none' : title,
 ]
 
-function health(object: KubeObject | ObjectName, state: string | null | undefined): readonly Statement[] {
+function healthStatements(
+  object: KubeObject | ObjectName,
+  state: string | null | undefined,
+): readonly Statement[] {
   // A view that shows no health state is not compared.
   if (!state || state === 'none') return []
   const id = idOf(object)
   const statement: Statement = [`health of ${id}`, state]
-  const isVerdict = dependencies.includes(id) && (state === 'healthy' || state === 'degraded')
-  return isVerdict ? [statement, failing(id, state === 'degraded')] : [statement]
+  const isConclusive = dependencyIds.includes(id) && (state === 'healthy' || state === 'degraded')
+  return isConclusive ? [statement, failingStatement(id, state === 'degraded')] : [statement]
 }
 
 function refOf(object: KubeObject): ObjectRef {
@@ -56,15 +59,15 @@ export function problemStatements(problems: readonly ClusterProblem[]): readonly
   const chains = problems.flatMap(({ chain }) => chain)
   return [
     ['problems', problems.map(({ id, title, blocksRequests }) => [id, title, blocksRequests]).sort()],
-    ...[...dependencies, releaseId].map(id => failing(id, chains.map(idOf).includes(id))),
-    ...policies.map(name =>
-      failing(
+    ...[...dependencyIds, releaseId].map(id => failingStatement(id, chains.map(idOf).includes(id))),
+    ...policyNames.map(name =>
+      failingStatement(
         `policy ${name}`,
         chains.some(entry => entry.name === name),
       ),
     ),
     ...problems.flatMap(({ responsible, affected, title }) =>
-      [responsible, ...affected].map(entry => cause(entry, title)),
+      [responsible, ...affected].map(entry => causeStatement(entry, title)),
     ),
   ]
 }
@@ -74,11 +77,14 @@ const mapStatements = ({ groups }: ResourceMap): readonly Statement[] =>
     .flatMap(({ nodes }) => nodes)
     .flatMap(node =>
       node.type === 'object' && node.object
-        ? [...health(node.object, node.health.state), cause(node.object, node.cause?.title)]
+        ? [
+            ...healthStatements(node.object, node.health.state),
+            causeStatement(node.object, node.cause?.title),
+          ]
         : [],
     )
 
-const severeFindings = (findings: readonly { key: string; severity: string }[]): Statement => [
+const severeFindingsStatement = (findings: readonly { key: string; severity: string }[]): Statement => [
   'high-severity findings',
   findings
     .filter(({ severity }) => severity === 'high')
@@ -103,12 +109,14 @@ export function viewSources({ context, open }: Session, subjects: readonly KubeO
     [`page of ${ref.name}`]: async () => {
       using page = open('objects.watch', { context, ref })
       const { object } = await page.loaded()
-      return object ? health(object, healthOf(object).state) : []
+      return object ? healthStatements(object, healthOf(object).state) : []
     },
     [`${subject.kind} list`]: async () => {
       using list = open('tables.view', tableViewParams(context, ref.resource))
       const { rows } = await list.loaded()
-      return rows.flatMap(row => (row.health ? health({ ...row, kind: subject.kind }, row.health.state) : []))
+      return rows.flatMap(row =>
+        row.health ? healthStatements({ ...row, kind: subject.kind }, row.health.state) : [],
+      )
     },
   })
   return {
@@ -125,27 +133,29 @@ export function viewSources({ context, open }: Session, subjects: readonly KubeO
     },
     releases: async () => {
       using releases = open('helm.releases', { context })
-      return (await releases.loaded()).revisions.map(({ failure }) => failing(releaseId, failure !== null))
+      return (await releases.loaded()).revisions.map(({ failure }) =>
+        failingStatement(releaseId, failure !== null),
+      )
     },
-    ...admissionViews({ context, open }),
+    ...admissionSources({ context, open }),
   }
 }
 
-function admissionViews({ context, open }: Pick<Session, 'context' | 'open'>): Sources {
+function admissionSources({ context, open }: Pick<Session, 'context' | 'open'>): Sources {
   return {
     'Webhooks and Findings': async () => {
       using inventory = open('admission.webhooks', { context })
       using findings = open('admission.findings', { context })
       const [{ webhooks }, view] = await Promise.all([inventory.loaded(), findings.loaded()])
-      const failed = webhooks.filter(({ id }) =>
+      const failingWebhooks = webhooks.filter(({ id }) =>
         view.webhooks.some(entry => entry.id === id && entry.status === 'failing'),
       )
       return [
-        severeFindings(view.findings),
+        severeFindingsStatement(view.findings),
         ...configurations.map(entry =>
-          failing(
+          failingStatement(
             idOf(entry),
-            failed.some(({ ref }) => ref.name === entry.metadata.name),
+            failingWebhooks.some(({ ref }) => ref.name === entry.metadata.name),
           ),
         ),
       ]
@@ -156,26 +166,26 @@ function admissionViews({ context, open }: Pick<Session, 'context' | 'open'>): S
       await findings.loaded()
       using catalog = open('admission.catalog', { context })
       return (await catalog.loaded()).policies.map(entry =>
-        failing(`policy ${entry.name}`, getPolicyStatus(entry).tone === 'bad'),
+        failingStatement(`policy ${entry.name}`, getPolicyStatus(entry).tone === 'bad'),
       )
     },
     backends: async () => {
       using stream = open('admission.backends', { context })
       using findings = open('admission.findings', { context })
-      const calls = (await findings.loaded()).findings.filter(({ id }) => id === 'webhook-failing')
-      return (await stream.loaded()).backends.map(({ type, ref, problems, unavailable }) =>
-        failing(
+      const callFailures = (await findings.loaded()).findings.filter(({ id }) => id === 'webhook-failing')
+      return (await stream.loaded()).backends.map(({ type, ref, problems, unavailableReason }) =>
+        failingStatement(
           idOf(type === 'APIService' ? apiService : databaseCrd),
-          unavailable !== null ||
+          unavailableReason !== null ||
             problems.some(({ severity }) => severity === 'high') ||
-            calls.some(({ objects }) => objects[0]?.ref.name === ref.name),
+            callFailures.some(({ objects }) => objects[0]?.ref.name === ref.name),
         ),
       )
     },
   }
 }
 
-interface Item {
+interface CommandOutputItem {
   readonly object: ObjectName
   readonly health: string
   readonly exists?: boolean
@@ -187,29 +197,34 @@ export function commandSources(
   run: (args: string[]) => Promise<string>,
   subjects: readonly KubeObject[],
 ): Sources {
-  const json = async (command: string) => JSON.parse((await run(`${command} -o json`.split(' '))) || '{}')
+  const runJson = async (command: string) => JSON.parse((await run(`${command} -o json`.split(' '))) || '{}')
   const subjectSources = ({ kind, metadata: { name, namespace = 'default' } }: KubeObject): Sources => ({
     [`gatehouse tree ${name}`]: async () => {
-      const nodes: Item[] = (await json(`tree ${kind}/${name} -n ${namespace}`)).nodes ?? []
+      const nodes: CommandOutputItem[] = (await runJson(`tree ${kind}/${name} -n ${namespace}`)).nodes ?? []
       return nodes
         .filter(({ exists }) => exists)
-        .flatMap(node => [...health(node.object, node.health), cause(node.object, node.cause?.title)])
+        .flatMap(node => [
+          ...healthStatements(node.object, node.health),
+          causeStatement(node.object, node.cause?.title),
+        ])
     },
   })
   return {
     ...Object.assign({}, ...subjects.map(subjectSources)),
     'gatehouse health': async () =>
-      (await json('health -A')).items.flatMap((item: Item) => health(item.object, item.health)),
+      (await runJson('health -A')).items.flatMap((item: CommandOutputItem) =>
+        healthStatements(item.object, item.health),
+      ),
     'gatehouse why': async () => {
       const { causes } = JSON.parse(
         await run(['why', 'failed calling webhook "inject.example.com": EOF', '-o=json']),
       )
-      return [failing(idOf(injectorWebhook), causes[0].problems.length > 0)]
+      return [failingStatement(idOf(injectorWebhook), causes[0].problems.length > 0)]
     },
-    'gatehouse findings': async () => [severeFindings((await json('findings')).findings)],
+    'gatehouse findings': async () => [severeFindingsStatement((await runJson('findings')).findings)],
     'gatehouse problems': async () =>
       problemStatements(
-        (await json('problems')).problems.map((entry: Record<string, unknown>) => ({
+        (await runJson('problems')).problems.map((entry: Record<string, unknown>) => ({
           ...entry,
           responsible: entry.cause,
           affected: entry.affects,

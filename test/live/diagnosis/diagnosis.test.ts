@@ -30,7 +30,7 @@ const realTimeRuns = isSoak ? runs.filter(needsMetrics).slice(0, 5) : []
 const newProcessRuns = GATEHOUSE_RUNS ? runs : runs.filter((_, index) => index % (isSoak ? 3 : 11) === 1)
 
 const runCli = warmCli()
-const times: { readonly id: string; readonly goal: number; readonly seconds: number }[] = []
+const timings: { readonly id: string; readonly goal: number; readonly seconds: number }[] = []
 let platform: Platform
 let session: Session
 let stream: Stream<ClusterProblems>
@@ -40,10 +40,10 @@ let isRepaired = true
 
 /** Waits for the API server, then for the open stream. Records the time between the two. */
 async function waitForDiagnosis(run: Run, phase: 'detect' | 'clear'): Promise<void> {
-  const active = phase === 'detect' ? run : []
-  const blocked = active.flatMap(({ blocks }) => blocks ?? [])
+  const activeFaults = phase === 'detect' ? run : []
+  const blockedRequests = activeFaults.flatMap(({ blocks }) => blocks ?? [])
   const source = needsMetrics(run) ? 'metrics' : 'state'
-  await waitUntilBlocked(platform.api, blocked)
+  await waitUntilBlocked(platform.api, blockedRequests)
   const start = performance.now()
   let seconds = 0
   // State faults must be detected without metrics, so send no traffic until the goal has passed.
@@ -51,25 +51,25 @@ async function waitForDiagnosis(run: Run, phase: 'detect' | 'clear'): Promise<vo
   await retry(
     async () => {
       if (performance.now() >= trafficAt) {
-        await waitUntilBlocked(platform.api, blocked)
+        await waitUntilBlocked(platform.api, blockedRequests)
         if (!realTimeRuns.includes(run)) skipMinute()
         trafficAt = performance.now() + 1000
       }
       const { problems, unreadable } = await stream.loaded()
       assertDiagnosis(
         problems,
-        active.map(({ victim, ...fault }) => fault),
+        activeFaults.map(({ affectedObject, ...fault }) => fault),
       )
       // A deletion counts as stuck only after a delay, which is not part of the detection time.
       seconds ||= (performance.now() - start) / 1000
-      assertDiagnosis(problems, active)
+      assertDiagnosis(problems, activeFaults)
       if (phase === 'clear') expect(unreadable).toEqual([])
     },
     timeoutMs,
     50,
   )
   if (source === 'state' || realTimeRuns.includes(run))
-    times.push({ id: `${phase}.${source}`, goal: goalSeconds[source], seconds })
+    timings.push({ id: `${phase}.${source}`, goal: goalSeconds[source], seconds })
   if (seconds > goalSeconds[source])
     reportFigure(`diagnosis.${phase}.${nameOf(run)}`, seconds.toFixed(1), 's', String(goalSeconds[source]))
 }
@@ -78,27 +78,32 @@ async function waitForAgreement(run: Run): Promise<void> {
   const { dir: home, kubeconfig } = platform.cluster
   const random = seededRandom(seed + runs.indexOf(run))
   const subjects = run
-    .flatMap(({ broken, victim }) => [broken, victim ?? []].flat())
+    .flatMap(({ broken, affectedObject }) => [broken, affectedObject ?? []].flat())
     .filter(({ apiVersion }) => apiVersion !== '')
   const sources = Object.entries(viewSources(session, subjects))
-  await using other = newProcessRuns.includes(run) ? await openSession(platform.cluster) : undefined
-  if (other) {
+  await using freshSession = newProcessRuns.includes(run) ? await openSession(platform.cluster) : undefined
+  if (freshSession) {
     session.wake()
     const cli = async (args: string[]) =>
       (await runCli(args, { home, env: { KUBECONFIG: kubeconfig } })).stdout
     sources.push(...Object.entries(commandSources(cli, subjects)))
-    for (const [name, read] of Object.entries(viewSources(other, subjects)))
+    for (const [name, read] of Object.entries(viewSources(freshSession, subjects)))
       sources.push([`${name} in a new session`, read])
   }
-  const open = ['open stream', async () => problemStatements((await stream.loaded()).problems)] as const
-  const order = [open, ...shuffled(sources, random), open]
+  const openStreamSource = [
+    'open stream',
+    async () => problemStatements((await stream.loaded()).problems),
+  ] as const
+  const orderedSources = [openStreamSource, ...shuffled(sources, random), openStreamSource]
   // A new process ignores failures from before its first metrics sample, so keep sending requests.
-  const traffic = setInterval(() => {
+  const trafficTimer = setInterval(() => {
     for (const request of ['ingress', 'namespace', 'meshPod', 'database'] as const)
       send(platform.api, request).catch(() => undefined)
   }, 400)
   // Controllers may still be reacting to the fault.
-  await retry(() => assertAgreement(order), timeoutMs, 1000).finally(() => clearInterval(traffic))
+  await retry(() => assertAgreement(orderedSources), timeoutMs, 1000).finally(() =>
+    clearInterval(trafficTimer),
+  )
 }
 
 describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, () => {
@@ -109,7 +114,7 @@ describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, (
     stream = session.open('graph.problems', { context: session.context, isBackground: false })
   })
   afterAll(async () => {
-    for (const [id, group] of Map.groupBy(times, time => time.id)) {
+    for (const [id, group] of Map.groupBy(timings, time => time.id)) {
       const sorted = group.toSorted((a, b) => a.seconds - b.seconds)
       for (const [name, time] of Object.entries({ p50: sorted[sorted.length >> 1], max: sorted.at(-1) }))
         if (time) reportFigure(`diagnosis.${id}.${name}`, time.seconds.toFixed(1), 's', String(time.goal))

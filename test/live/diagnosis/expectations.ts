@@ -26,9 +26,9 @@ const mentions = ({ responsible, chain }: ClusterProblem, object: KubeObject): b
 export const formatProblem = ({ blocksRequests, title, detail, chain, affected }: ClusterProblem): string =>
   `${blocksRequests ? '[blocks] ' : ''}${title} | ${detail.slice(0, 200)} | ${chain.map(idOf).join(' → ')} | affects ${affected.map(idOf)}`
 
-function* faultErrors(
+function* findDiagnosisErrors(
   problems: readonly ClusterProblem[],
-  { broken, blocks, isIntended, victim }: Fault,
+  { broken, blocks, isIntended, affectedObject }: Fault,
 ): Generator<string> {
   const [problem, ...duplicates] = problems.filter(candidate => mentions(candidate, broken))
   const id = idOf(broken)
@@ -39,20 +39,23 @@ function* faultErrors(
   if (duplicates.length > 0) yield `Several problems name ${id}.`
   const isBlocking = blocks !== undefined && !isIntended
   if (problem.blocksRequests !== isBlocking) yield `blocksRequests must be ${isBlocking} for ${id}.`
-  const above = problems.slice(0, problems.indexOf(problem))
-  if (isBlocking && above.some(({ blocksRequests, code }) => !blocksRequests && code !== 'quota'))
+  const higherRanked = problems.slice(0, problems.indexOf(problem))
+  if (isBlocking && higherRanked.some(({ blocksRequests, code }) => !blocksRequests && code !== 'quota'))
     yield `${id} ranks below a problem that blocks nothing.`
-  if (victim && !problem.affected.map(idOf).includes(idOf(victim)))
-    yield `${id} does not explain ${idOf(victim)}.`
+  if (affectedObject && !problem.affected.map(idOf).includes(idOf(affectedObject)))
+    yield `${id} does not explain ${idOf(affectedObject)}.`
 }
 
 /** Requires one problem for each fault and for the bystander, and no others. */
-export function assertDiagnosis(problems: readonly ClusterProblem[], active: readonly Fault[]): void {
-  const all = [...active, { name: 'bystander', components: [], broken: bystander, steps: [] }]
+export function assertDiagnosis(problems: readonly ClusterProblem[], activeFaults: readonly Fault[]): void {
+  const expectedFaults = [
+    ...activeFaults,
+    { name: 'bystander', components: [], broken: bystander, steps: [] },
+  ]
   const errors = [
-    ...all.flatMap(fault => [...faultErrors(problems, fault)]),
+    ...expectedFaults.flatMap(fault => [...findDiagnosisErrors(problems, fault)]),
     ...problems
-      .filter(candidate => !all.some(({ broken }) => mentions(candidate, broken)))
+      .filter(candidate => !expectedFaults.some(({ broken }) => mentions(candidate, broken)))
       .map(({ title }) => `Unexpected problem: ${title}.`),
   ]
   if (errors.length > 0) throw new Error([errors.join(' '), ...problems.map(formatProblem)].join('\n  '))

@@ -10,10 +10,11 @@ export function shuffled<Item>(items: readonly Item[], random: () => number): It
 /** Alternates single faults and pairs. Every fault is used once before any starts a second run. */
 export function randomRuns(count: number, random: () => number): readonly (readonly Fault[])[] {
   const pool: Fault[] = []
-  const pick = (used: readonly string[]): Fault[] => {
-    const fits = ({ components }: Fault): boolean => !components.some(item => used.includes(item))
-    if (!pool.some(fits)) pool.push(...shuffled(faults, random))
-    return pool.splice(pool.findIndex(fits), 1)
+  const pick = (usedComponents: readonly string[]): Fault[] => {
+    const isIndependent = ({ components }: Fault): boolean =>
+      !components.some(item => usedComponents.includes(item))
+    if (!pool.some(isIndependent)) pool.push(...shuffled(faults, random))
+    return pool.splice(pool.findIndex(isIndependent), 1)
   }
   return Array.from({ length: count }, (_, index) => {
     const first = pick([])

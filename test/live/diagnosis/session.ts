@@ -5,7 +5,7 @@ import { vi } from 'vitest'
 import { waitUntilReady } from '#main/cli/ready.ts'
 import { RequestBudget } from '#main/cluster/api/budget.ts'
 import { createEngine, type Engine } from '#main/engine/engine.ts'
-import type { Contract, OpenState, ParamsOf, ValueOf } from '#shared/ipc/index.ts'
+import type { Contract, ParamsOf, StreamSource, ValueOf } from '#shared/ipc/index.ts'
 import type { Cluster } from '../../cluster/harness/index.ts'
 import { retry } from '../../support/platform/api.ts'
 
@@ -28,7 +28,7 @@ const loadingPattern =
   /"(complete":false|isLoading":true|loading":[1-9]|label":"[^"]*…"|(\w*[sS]tate|phase)":"(loading|waiting)")/
 
 /** Reads a value only when notified, like the renderer, so that a missed notification fails the test. */
-function watch<Value>(name: string, open: (notify: () => void) => OpenState<never, Value>): Stream<Value> {
+function watch<Value>(name: string, open: (notify: () => void) => StreamSource<never, Value>): Stream<Value> {
   let value: Value | undefined
   let isPending = false
   let isClosed = false

@@ -47,7 +47,7 @@ function contentOf({ data, metadata: { name, namespace, labels, annotations } }:
   return { name, namespace, labels, annotations, data }
 }
 
-async function createdByKubectl(args: readonly string[], input = '') {
+async function readWithKubectl(args: readonly string[], input = '') {
   const { code, stdout, stderr } = await kubectlDryRun(args, input)
   expect(code, stderr).toBe(0)
   return stdout.split(/^(?=\{)/m).map(json => contentOf(JSON.parse(json)))
@@ -66,7 +66,7 @@ const addedYaml = (diff: string): string =>
 const parseObjects = (yaml: string) => expandLists(parseManifest(yaml).documents).map(({ object }) => object)
 
 beforeAll(async () => {
-  ;({ cluster, product: app } = await startWithCluster({ nodes: 0 }))
+  ;({ cluster, app } = await startWithCluster({ nodes: 0 }))
   folder = await mkdtemp(join(tmpdir(), 'gatehouse-input-'))
   await cp(join(import.meta.dirname, '../../cases/input'), folder, { recursive: true })
   await cluster.apply(
@@ -109,15 +109,15 @@ describe('manifest input', () => {
       const text = await readFile(pathTo(file), 'utf8')
       await write(`all/${file}`, text.replace(/\bname"?: ?"?\w+/g, `$&-${file}`))
     }
-    const windows = (name: string): string =>
+    const windowsManifest = (name: string): string =>
       `\ufeff${configMap(name)}data:\n  a: |\n    Grüße\n`.replaceAll('\n', '\r\n')
-    await write('all/utf16.yaml', Buffer.from(windows('utf16'), 'utf16le'))
-    await write('all/bom.yml', windows('bom'))
+    await write('all/utf16.yaml', Buffer.from(windowsManifest('utf16'), 'utf16le'))
+    await write('all/bom.yml', windowsManifest('bom'))
     await write(
       'all/merge-first.yaml',
       `---\n---\n${configMap('first')}immutable: yes\ndata: {<<: {a: b}, a: c, on: !!binary aGk=}\n---\n`,
     )
-    const expected = await createdByKubectl(['-f', pathTo('all')])
+    const expected = await readWithKubectl(['-f', pathTo('all')])
     expect(expected.length).toBeGreaterThan(files.length + 3)
     expect(await traceObjects('-f all')).toEqual(expected)
     expect(parseObjects(addedYaml((await gatehouse('diff -f all')).stdout)).map(contentOf)).toEqual(expected)
@@ -147,7 +147,7 @@ describe('manifest input', () => {
       ['-f', pathTo('tree'), '-f', `${pathTo('folder')},${pathTo('tree/a/*.yaml')}`],
       ['-R', '-f', pathTo('tree'), '-f', '-'],
     ])
-      expect(await traceObjects(args.join(' '), { input })).toEqual(await createdByKubectl(args, input))
+      expect(await traceObjects(args.join(' '), { input })).toEqual(await readWithKubectl(args, input))
     await write('tree/.hidden/a.yaml', input)
     expect((await gatehouse('diff -R -f tree -f b.yaml')).stderr).toContain('Skipped the hidden folder')
   })
@@ -193,7 +193,7 @@ describe('manifest input', () => {
     await write('bin/kubectl', `#!/bin/sh\nexec '${await ensureBinary()}' kubectl "$@"\n`, 0o755)
     const env = { PATH: pathTo('bin') }
     expect(await traceObjects('-k overlay', { env })).toEqual(
-      await createdByKubectl(['-k', pathTo('overlay')]),
+      await readWithKubectl(['-k', pathTo('overlay')]),
     )
     expect(await gatehouse('diff -k folder', { env })).toMatchObject({
       code: 2,
@@ -212,7 +212,7 @@ describe('manifest input', () => {
       stdout: expect.stringContaining('name: prod-a'),
     })
     const input = execFileSync(helm, ['template', pathTo('chart')], { encoding: 'utf8' })
-    expect(await traceObjects('-f -', { input })).toEqual(await createdByKubectl(['-f', '-'], input))
+    expect(await traceObjects('-f -', { input })).toEqual(await readWithKubectl(['-f', '-'], input))
   })
 
   it('reports the same parse error in trace, diff and snapshots', async () => {
@@ -274,8 +274,8 @@ describe('manifest input', () => {
 
 it('every YAML export reads back unchanged in Gatehouse and kubectl', async () => {
   const generator = new SeededRandom(1)
-  const random = Array.from({ length: 300 }, (_, index) => [`k${index}`, trickyString(generator)])
-  const data = { ...Object.fromEntries(random), on: 'no', '0644': '1_000', bidi: 'a\u202eb\u200b\nc' }
+  const randomEntries = Array.from({ length: 300 }, (_, index) => [`k${index}`, trickyString(generator)])
+  const data = { ...Object.fromEntries(randomEntries), on: 'no', '0644': '1_000', bidi: 'a\u202eb\u200b\nc' }
   // `value` is printed last, where trimming the output would change it.
   const object = {
     apiVersion: 'example.com/v1',

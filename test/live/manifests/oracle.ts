@@ -57,7 +57,7 @@ export const readAsTrace: Reader = path => {
 }
 
 /** Records objects before a snapshot adds server fields and merges duplicates. */
-class RecordingIntake extends ObjectCollector {
+class RecordingCollector extends ObjectCollector {
   readonly recorded: unknown[] = []
 
   override addDocument(value: unknown): void {
@@ -65,14 +65,14 @@ class RecordingIntake extends ObjectCollector {
   }
 }
 
-const builtIn = new BuiltInKinds()
+const builtInKinds = new BuiltInKinds()
 
 export async function readAsSnapshot(path: string, limits = defaultLimits): Promise<ReadResult> {
   const problems = new Problems()
-  const intake = new RecordingIntake(problems, builtIn, limits.totalObjectBytes)
+  const collector = new RecordingCollector(problems, builtInKinds, limits.totalObjectBytes)
   const stats = { files: 0, bytes: 0, skippedLogs: 0, skippedFiles: 0, archiveEntries: 0 }
   const reader = new FileReader({
-    collector: intake,
+    collector,
     problems,
     limits,
     stats,
@@ -80,7 +80,7 @@ export async function readAsSnapshot(path: string, limits = defaultLimits): Prom
     onProgress: () => undefined,
   })
   await reader.read({ path, bytes: statSync(path).size, isExplicit: true })
-  return { objects: intake.recorded, error: problems.items[0]?.message }
+  return { objects: collector.recorded, error: problems.items[0]?.message }
 }
 
 /** A file that reaches `objectBytes` goes through the streaming splitter, as large snapshots do. */

@@ -68,7 +68,7 @@ async function compare(paths: readonly string[], readersByName: Readonly<Record<
   return { accepted, different, rejected }
 }
 
-function variations(random: SeededRandom, count: number): string[] {
+function createVariations(random: SeededRandom, count: number): string[] {
   const paths = ['a', 'pod', 'policy', 'web'].map(name =>
     join(import.meta.dirname, `../../cases/input/${name}.yaml`),
   )
@@ -83,13 +83,13 @@ describe.each(['corpus', 'suites'])('published manifests in %s', name => {
   requireFile(source, `set GATEHOUSE_SHARED to a folder that contains ${name}/`)
 
   it('have the values that kubectl reads, unless kubectl would lose part of the file', async () => {
-    const unpacked = join(folder, name)
+    const unpackedFolder = join(folder, name)
     for (const archive of globSync(join(source, '*.tar.gz'))) {
-      const target = join(unpacked, basename(archive, '.tar.gz'))
+      const target = join(unpackedFolder, basename(archive, '.tar.gz'))
       mkdirSync(target, { recursive: true })
       execFileSync('tar', ['-xzf', archive, '-C', target])
     }
-    const paths = [source, unpacked]
+    const paths = [source, unpackedFolder]
       .filter(root => existsSync(root))
       .flatMap(root =>
         readdirSync(root, { recursive: true, withFileTypes: true })
@@ -100,11 +100,11 @@ describe.each(['corpus', 'suites'])('published manifests in %s', name => {
       ...readers,
       readAsLargeSnapshot,
     })
-    const names = new Set(rejected.map(({ path, error }) => `${relative(folder, path)}: ${error}`))
+    const rejections = new Set(rejected.map(({ path, error }) => `${relative(folder, path)}: ${error}`))
     console.log(
       [
-        `${name}: kubectl reads ${accepted.length} of the compared files; ${names.size} rejected by Gatehouse`,
-        ...names,
+        `${name}: kubectl reads ${accepted.length} of the compared files; ${rejections.size} rejected by Gatehouse`,
+        ...rejections,
       ].join('\n'),
     )
     expect(accepted.length).toBeGreaterThan(isSoak ? 50 : 10)
@@ -115,7 +115,7 @@ describe.each(['corpus', 'suites'])('published manifests in %s', name => {
 
 it('reads variations in quoting, indentation, anchors and scalars as kubectl does', async () => {
   const { accepted, different, rejected } = await compare(
-    writeAll('variation', variations(new SeededRandom(seed), fileCount + 50)),
+    writeAll('variation', createVariations(new SeededRandom(seed), fileCount + 50)),
     readers,
   )
   expect({ different, rejected }).toEqual({ different: [], rejected: [] })
@@ -129,7 +129,7 @@ it('reads variations in quoting, indentation, anchors and scalars as kubectl doe
 
 it('reads files with typos as kubectl does, or rejects them for a documented reason', async () => {
   const random = new SeededRandom(seed)
-  const texts = variations(random, fileCount).map(text => withTypos(random, text))
+  const texts = createVariations(random, fileCount).map(text => withTypos(random, text))
   const { accepted, different, rejected } = await compare(writeAll('typo', texts), { readAsTrace })
   const intendedErrors =
     /Duplicate key|carriage return|kubectl would ignore|no-break space|not UTF-8 text|directive|byte order mark|template/
@@ -138,9 +138,9 @@ it('reads files with typos as kubectl does, or rejects them for a documented rea
   expect(accepted.length).toBeGreaterThan(fileCount * 0.15)
 })
 
-const head = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }
-const json = JSON.stringify(head)
-const yaml = printYaml(head)
+const baseObject = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }
+const json = JSON.stringify(baseObject)
+const yaml = printYaml(baseObject)
 
 it('splits streams and expands Lists as kubectl does', async () => {
   const texts = [
@@ -167,7 +167,7 @@ it('prints and edits YAML that reads back unchanged in Gatehouse and kubectl', a
   const random = new SeededRandom(seed)
   const text = (): string => trickyString(random)
   const objects = Array.from({ length: isSoak ? 600 : 150 }, (_, index) => ({
-    ...head,
+    ...baseObject,
     spec: {
       [text()]: [text(), { [text()]: text() }],
       ['k'.repeat(index * (isSoak ? 3 : 12))]: [2n ** 53n + 1n, 1e21, 1e-7, null],

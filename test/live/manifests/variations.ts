@@ -2,7 +2,7 @@ import { isMapping } from '#shared/kube/index.ts'
 import type { SeededRandom } from '../patchRandom.ts'
 
 /** Unquoted scalars whose type depends on the YAML dialect. */
-const ambiguous =
+const ambiguousScalars =
   `y N yes No ON off yEs true False ~ null NULL nULL 0 -0 +1 007 0644 089 0o17 0O17 0x1F -0x1f 0X1F 0b101
   -0b11 0b-1 1_000 1__0 _1 0_8 1e3 1E+3 12e03 1e 1e400 1e21 1e-7 1.0 1.10 .5 -.5 .5_0 ._5 5. 1.2.3 1:30 22:22 3.14159265358979
   9007199254740993 9223372036854775807 -9223372036854775808 123456789012345678901234567890 2001-01-01
@@ -20,9 +20,9 @@ const punctuation = [
   '<<',
   '{{ a }}',
 ]
-const unprintable = [...'\r\0\x1b\x7f\u0085\u00a0\u2028\u2029\ufeff\uffff']
+const unprintableChars = [...'\r\0\x1b\x7f\u0085\u00a0\u2028\u2029\ufeff\uffff']
 const escapes = String.raw`\n \t \\ \" \0 \e \x41 \u00e9 \U0001F600 \N \_ \L \P`.split(' ')
-const tagged = [
+const taggedScalars = [
   '!!str 5',
   '!!int "0x10"',
   '!!float 1',
@@ -38,10 +38,17 @@ const repeatUpTo = <T>(random: SeededRandom, max: number, make: (index: number) 
 
 /** Generates a string that a naive YAML printer would corrupt. */
 export function trickyString(random: SeededRandom): string {
-  if (random.isOneIn(3)) return random.pick(ambiguous)
+  if (random.isOneIn(3)) return random.pick(ambiguousScalars)
   return repeatUpTo(random, 5, () =>
     random.pick(
-      random.pick([sampleStrings, sampleStrings, punctuation, punctuation, ambiguous, unprintable]),
+      random.pick([
+        sampleStrings,
+        sampleStrings,
+        punctuation,
+        punctuation,
+        ambiguousScalars,
+        unprintableChars,
+      ]),
     ),
   ).join('')
 }
@@ -53,7 +60,7 @@ function randomShape(random: SeededRandom, depth: number): unknown {
   if (depth === 0 || random.isOneIn(3)) return anyScalar
   if (random.isOneIn(3)) return repeatUpTo(random, 3, () => randomShape(random, depth - 1))
   const key = (index: number): string =>
-    index === 0 && random.isOneIn(4) ? random.pick(ambiguous) : `k${index}`
+    index === 0 && random.isOneIn(4) ? random.pick(ambiguousScalars) : `k${index}`
   return Object.fromEntries(repeatUpTo(random, 4, index => [key(index), randomShape(random, depth - 1)]))
 }
 
@@ -79,7 +86,7 @@ export function createVariation(
 export function withTypos(random: SeededRandom, text: string): string {
   const characters = [...text]
   repeatUpTo(random, 2, () => {
-    const typo = random.isOneIn(4) ? '' : random.pick(random.isOneIn(10) ? unprintable : punctuation)
+    const typo = random.isOneIn(4) ? '' : random.pick(random.isOneIn(10) ? unprintableChars : punctuation)
     characters.splice(random.below(characters.length), random.below(3), typo)
   })
   return characters.join('')
@@ -128,16 +135,19 @@ class StyledWriter {
     if (value === anyScalar && this.#anchors.length > 0 && random.isOneIn(6))
       return ` ${random.pick(this.#anchors)}`
     const isAnchored = random.isOneIn(6)
-    const inner = column + 2 + random.below(3)
+    const childColumn = column + 2 + random.below(3)
     let text: string
     if (typeof value === 'object' && value !== null && Object.keys(value).length > 0 && !random.isOneIn(5)) {
-      const block = this.#block(value, Array.isArray(value) && !isItem ? random.pick([column, inner]) : inner)
+      const block = this.#block(
+        value,
+        Array.isArray(value) && !isItem ? random.pick([column, childColumn]) : childColumn,
+      )
       text = isItem && !isAnchored && random.isOneIn(2) ? block.slice(column + 1) : `\n${block}`
     } else if (value === anyScalar && random.isOneIn(4)) text = ` ${this.#blockScalar(column)}`
     else
       text =
-        random.pick([' ', ' ', '   ', `\n${' '.repeat(inner)}`]) +
-        this.#flow(value, inner) +
+        random.pick([' ', ' ', '   ', `\n${' '.repeat(childColumn)}`]) +
+        this.#flow(value, childColumn) +
         random.pick(['', '', ' ', '\t# comment'])
     if (!isAnchored) return text
     const name = `a${this.#anchors.length}`
@@ -173,9 +183,9 @@ class StyledWriter {
         random.pick([random.pick(extra), 'word', ' ', ': ', ' # ', '}', wrap(0)]),
       ).join('')
     return random.pick([
-      () => random.pick(ambiguous),
-      () => random.pick(ambiguous),
-      () => random.pick(tagged),
+      () => random.pick(ambiguousScalars),
+      () => random.pick(ambiguousScalars),
+      () => random.pick(taggedScalars),
       () => repeatUpTo(random, 3, () => random.pick(sampleStrings)).join(wrap(column)),
       () => `'${quoted(["''", '"', '\\', '\t'])}'`,
       () => `"${quoted([...escapes, "'", '\\\n  ', '\\ '])}"`,

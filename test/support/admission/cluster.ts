@@ -1,11 +1,11 @@
 import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
 
 /** Builders for the cluster objects and lookup results used in admission tests. */
-export function known(...items: readonly KubeObject[]): ObjectListState {
+export function knownList(...items: readonly KubeObject[]): ObjectListState {
   return { state: 'known', items, staleSince: null }
 }
 
-export const denied: ObjectListState = {
+export const deniedList: ObjectListState = {
   state: 'unreadable',
   error: { kind: 'denied', message: 'No permission to list services in namespace shop.', status: 403 },
 }
@@ -18,7 +18,7 @@ export function namespace(name: string, labels: Record<string, string> = {}): Ku
   }
 }
 
-function kind(
+function resourceInfo(
   group: string,
   version: string,
   resource: string,
@@ -41,14 +41,14 @@ function kind(
   }
 }
 
-export const served = {
+export const servedApis = {
   resources: [
-    kind('', 'v1', 'pods', 'Pod', true, ['exec', 'status', 'ephemeralcontainers']),
-    kind('', 'v1', 'configmaps', 'ConfigMap'),
-    kind('', 'v1', 'namespaces', 'Namespace', false),
-    kind('apps', 'v1', 'deployments', 'Deployment', true, ['scale', 'status']),
-    kind('rbac.authorization.k8s.io', 'v1', 'clusterroles', 'ClusterRole', false),
-    kind('example.com', 'v1', 'limits', 'Limit', false),
+    resourceInfo('', 'v1', 'pods', 'Pod', true, ['exec', 'status', 'ephemeralcontainers']),
+    resourceInfo('', 'v1', 'configmaps', 'ConfigMap'),
+    resourceInfo('', 'v1', 'namespaces', 'Namespace', false),
+    resourceInfo('apps', 'v1', 'deployments', 'Deployment', true, ['scale', 'status']),
+    resourceInfo('rbac.authorization.k8s.io', 'v1', 'clusterroles', 'ClusterRole', false),
+    resourceInfo('example.com', 'v1', 'limits', 'Limit', false),
   ],
   failedGroups: new Set(['broken.example.com']),
 }
@@ -99,7 +99,7 @@ export function service(ns: string, name: string, spec: object = {}): KubeObject
   }
 }
 
-export function slice(
+export function endpointSlice(
   ns: string,
   serviceName: string,
   ready: readonly boolean[],

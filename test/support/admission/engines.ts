@@ -9,9 +9,9 @@ import {
   resourceOfKind,
 } from '#shared/kube/index.ts'
 import {
+  createRequest as createBaseRequest,
   createClusterState,
   namespaceNamed,
-  createRequest as requestOf,
   resourceInfo,
   served,
 } from './traceCluster.ts'
@@ -49,7 +49,7 @@ export const deployment = (labels: object = {}): KubeObject =>
 
 export function createRequest(object: KubeObject, overrides: Partial<TraceRequest> = {}): TraceRequest {
   const groupVersion = parseApiVersion(object.apiVersion)
-  return requestOf({
+  return createBaseRequest({
     kind: { ...groupVersion, kind: object.kind },
     resource: { ...groupVersion, resource: resourceOfKind(object.kind) },
     namespace: object.metadata.namespace ?? '',
@@ -61,7 +61,7 @@ export function createRequest(object: KubeObject, overrides: Partial<TraceReques
 
 export function createEngineTestCluster(
   objects: readonly KubeObject[],
-  known: Readonly<Record<string, ObjectListState>> = {},
+  lists: Readonly<Record<string, ObjectListState>> = {},
 ): ClusterState {
   return createClusterState({
     objects: [namespaceNamed('shop', { env: 'prod' }), namespaceNamed('lab'), ...objects],
@@ -69,7 +69,7 @@ export function createEngineTestCluster(
       ...served,
       ...objects.map(({ apiVersion, kind }) => resourceInfo(apiVersion, resourceOfKind(kind), kind)),
     ],
-    lists: known,
+    lists,
   })
 }
 

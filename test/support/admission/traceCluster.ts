@@ -29,12 +29,18 @@ export function resourceInfo(
   kind: string,
   { namespaced = true, subresources = [] as readonly (readonly [string, string])[] } = {},
 ): ResourceInfo {
-  const [group = '', version = ''] = apiVersion.includes('/')
-    ? apiVersion.split('/')
-    : ['', apiVersion]
+  const [group = '', version = ''] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion]
   return {
-    group, version, resource, kind, namespaced, singular: kind.toLowerCase(), shortNames: [], categories: [],
-    verbs: ['get', 'list', 'watch'], preferred: true,
+    group,
+    version,
+    resource,
+    kind,
+    namespaced,
+    singular: kind.toLowerCase(),
+    shortNames: [],
+    categories: [],
+    verbs: ['get', 'list', 'watch'],
+    preferred: true,
     subresources: subresources.map(([name, subresourceKind]) => ({
       name,
       kind: subresourceKind,

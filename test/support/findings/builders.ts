@@ -7,8 +7,8 @@ import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import { ExpressionCache } from '#shared/policy/findings/cache.ts'
 import type { FindingSources } from '#shared/policy/findings/checkInput.ts'
 import { runChecks } from '#shared/policy/findings/runChecks.ts'
-import type { Trial } from '#shared/policy/findings/trials.ts'
-import { served, known, namespace, service, slice } from '../admission/cluster.ts'
+import type { SampleRun } from '#shared/policy/findings/trials.ts'
+import { endpointSlice, knownList, namespace, servedApis, service } from '../admission/cluster.ts'
 import { createEngineTestCluster } from '../admission/engines.ts'
 
 type Fields = Record<string, unknown>
@@ -24,7 +24,7 @@ function resourceInfo(
   kind: string,
   overrides: object = {},
 ): ResourceInfo {
-  const [first] = served.resources
+  const [first] = servedApis.resources
   if (first === undefined) throw new Error('the fixture has no served resources')
   return {
     ...first,
@@ -40,7 +40,7 @@ function resourceInfo(
 
 const clusterScoped = { namespaced: false }
 const resources = [
-  ...served.resources,
+  ...servedApis.resources,
   resourceInfo('apps', 'v1', 'statefulsets', 'StatefulSet'),
   resourceInfo('autoscaling', 'v2', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler'),
   resourceInfo('autoscaling', 'v1', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler', {
@@ -179,32 +179,32 @@ const certificate = {
 }
 
 const bundles: Readonly<Record<string, CertificateBundle>> = {
-  good: { certificates: [certificate], rejected: 0, failure: '' },
-  expired: { certificates: [{ ...certificate, notAfter: now - day }], rejected: 0, failure: '' },
-  soon: { certificates: [{ ...certificate, notAfter: now + 3 * day }], rejected: 0, failure: '' },
-  future: { certificates: [{ ...certificate, notBefore: now + day }], rejected: 0, failure: '' },
+  good: { certificates: [certificate], invalidCount: 0, failure: '' },
+  expired: { certificates: [{ ...certificate, notAfter: now - day }], invalidCount: 0, failure: '' },
+  soon: { certificates: [{ ...certificate, notAfter: now + 3 * day }], invalidCount: 0, failure: '' },
+  future: { certificates: [{ ...certificate, notBefore: now + day }], invalidCount: 0, failure: '' },
   leaf: {
     certificates: [{ ...certificate, isCertificateAuthority: false, issuer: 'CN=other' }],
-    rejected: 0,
+    invalidCount: 0,
     failure: '',
   },
-  garbage: { certificates: [], rejected: 0, failure: 'notBase64' },
+  garbage: { certificates: [], invalidCount: 0, failure: 'notBase64' },
 }
 
 export interface ClusterOverrides {
   readonly serving?: ServingCertificate
   readonly metrics?: Counts
-  readonly trials?: readonly Trial[]
+  readonly sampleRuns?: readonly SampleRun[]
   readonly endpoints?: readonly boolean[]
 }
 
 export function createSources(yaml: string, overrides: ClusterOverrides = {}): FindingSources {
   const objects = parseObjects(yaml)
-  const byKind = (kind: string) => known(...objects.filter(object => object.kind === kind))
+  const byKind = (kind: string) => knownList(...objects.filter(object => object.kind === kind))
   const { endpoints = [true, true] } = overrides
   const services = [service('acme', 'hook'), ...objects.filter(object => object.kind === 'Service')]
   const inNamespace = (list: readonly KubeObject[], name: string) =>
-    known(...list.filter(object => object.metadata.namespace === name))
+    knownList(...list.filter(object => object.metadata.namespace === name))
   const namespaces = [
     namespace('acme', { webhook: 'yes' }),
     namespace('kube-system'),
@@ -224,19 +224,20 @@ export function createSources(yaml: string, overrides: ClusterOverrides = {}): F
       validating: byKind('ValidatingAdmissionPolicyBinding'),
       mutating: byKind('MutatingAdmissionPolicyBinding'),
     },
-    namespaces: known(...namespaces),
+    namespaces: knownList(...namespaces),
     served: { resources, failedGroups: new Set() },
     services: name => inNamespace(services, name),
-    slices: name => inNamespace(endpoints.length === 0 ? [] : [slice('acme', 'hook', endpoints)], name),
+    slices: name =>
+      inNamespace(endpoints.length === 0 ? [] : [endpointSlice('acme', 'hook', endpoints)], name),
     parameters: ({ resource }) => byKind(resource.kind),
-    decode: text => bundles[text] ?? { certificates: [], rejected: 0, failure: 'notPem' },
+    decode: text => bundles[text] ?? { certificates: [], invalidCount: 0, failure: 'notPem' },
     now,
     minor: 36,
     crds: byKind('CustomResourceDefinition'),
     apiServices: byKind('APIService'),
     engines: readEngines(createEngineTestCluster(objects)),
     expressions: new ExpressionCache(),
-    trials: overrides.trials ?? [],
+    sampleRuns: overrides.sampleRuns ?? [],
     serving: () => overrides.serving ?? { state: 'unknown', reason: 'not checked' },
     calls: overrides.metrics && {
       events: new Map(),
@@ -253,9 +254,9 @@ export function getFindings(yaml: string, overrides: ClusterOverrides = {}): rea
   return runChecks(createSources(yaml, overrides)).findings
 }
 
-export function serving(
+export function servingCertificate(
   overrides: object,
-  problems: Extract<ServingCertificate, { state: 'known' }>['errors'] = [],
+  errors: Extract<ServingCertificate, { state: 'known' }>['errors'] = [],
 ) {
   return {
     state: 'known',
@@ -265,7 +266,7 @@ export function serving(
       ref: { resource: { group: '', version: 'v1', resource: 'secrets' }, namespace: 'acme', name: 'tls' },
     },
     foundBy: 'Mounted by Pod hook-0.',
-    errors: problems,
+    errors,
   } as const satisfies ServingCertificate
 }
 

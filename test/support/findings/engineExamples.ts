@@ -69,8 +69,8 @@ export const kyvernoWebhook = (path = '/vpol/v', resource = 'configmaps') =>
 export const gatekeeperWebhook = (extraFields = 'failurePolicy: Ignore') =>
   webhook('gatekeeper', 'validation.gatekeeper.sh', '/v1/admit', 'configmaps', extraFields)
 
-const down = { endpoints: [false] }
-const enforcing = documents(template(), constraint(), gatekeeperWebhook())
+const backendDown = { endpoints: [false] }
+const enforcedConstraint = documents(template(), constraint(), gatekeeperWebhook())
 
 /** For each Kyverno and Gatekeeper check, YAML that triggers it and similar YAML that does not. */
 export const engineCases = {
@@ -81,13 +81,13 @@ export const engineCases = {
     },
     {
       failing: documents(template(), constraint('deny', '{byPod: [{enforced: false}]}')),
-      passing: enforcing,
+      passing: enforcedConstraint,
     },
   ],
   'template-errors': [
     { failing: template('{byPod: [{errors: [{message: parse error}]}]}'), passing: template() },
   ],
-  'template-without-constraints': [{ failing: template(), passing: enforcing }],
+  'template-without-constraints': [{ failing: template(), passing: enforcedConstraint }],
   'engine-policy-not-received': [
     {
       failing: documents(validatingPolicy(), kyvernoWebhook('/vpol/other')),
@@ -100,19 +100,23 @@ export const engineCases = {
     { failing: documents(template(), constraint()), passing: documents(template(), constraint('dryrun')) },
   ],
   'engine-fails-open': [
-    { failing: enforcing, failingState: down, passing: enforcing },
-    { failing: enforcing, failingState: { metrics: { calls: 2, failed: 2 } }, passing: enforcing },
+    { failing: enforcedConstraint, failingState: backendDown, passing: enforcedConstraint },
     {
-      failing: enforcing,
-      failingState: down,
-      passing: documents(template(), constraint('warn'), gatekeeperWebhook()),
-      passingState: down,
+      failing: enforcedConstraint,
+      failingState: { metrics: { calls: 2, failed: 2 } },
+      passing: enforcedConstraint,
     },
     {
-      failing: enforcing,
-      failingState: down,
+      failing: enforcedConstraint,
+      failingState: backendDown,
+      passing: documents(template(), constraint('warn'), gatekeeperWebhook()),
+      passingState: backendDown,
+    },
+    {
+      failing: enforcedConstraint,
+      failingState: backendDown,
       passing: documents(template(), constraint(), gatekeeperWebhook('')),
-      passingState: down,
+      passingState: backendDown,
     },
   ],
   'exception-disabled': [

@@ -1,5 +1,5 @@
 import type { FindingId } from '#shared/admission/findings/ids.ts'
-import { type Example, mutatingPolicyYaml, now, serving } from './builders.ts'
+import { type Example, mutatingPolicyYaml, now, servingCertificate } from './builders.ts'
 import { engineCases } from './engineExamples.ts'
 import {
   apiService,
@@ -9,11 +9,11 @@ import {
   crd,
   day,
   excludeNamespaces,
-  measures,
+  healthyMetrics,
   pod,
   podRules,
+  sampleRun,
   serviceRef,
-  trial,
   webhookWithClient,
 } from './snippets.ts'
 
@@ -112,20 +112,20 @@ export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = 
   'serving-certificate-untrusted': {
     failing: 'hook: {}',
     passing: 'hook: {}',
-    failingState: { serving: serving({}, [{ type: 'untrusted', text: 'Issued by CN=other.' }]) },
-    passingState: { serving: serving({}) },
+    failingState: { serving: servingCertificate({}, [{ type: 'untrusted', text: 'Issued by CN=other.' }]) },
+    passingState: { serving: servingCertificate({}) },
   },
   'serving-certificate-name': {
     failing: 'hook: {}',
     passing: 'hook: {}',
-    failingState: { serving: serving({}, [{ type: 'name', text: 'Hostname mismatch.' }]) },
-    passingState: { serving: serving({}) },
+    failingState: { serving: servingCertificate({}, [{ type: 'name', text: 'Hostname mismatch.' }]) },
+    passingState: { serving: servingCertificate({}) },
   },
   'serving-certificate-expires': {
     failing: 'hook: {}',
     passing: 'hook: {}',
-    failingState: { serving: serving({ notAfter: now + 2 * day }) },
-    passingState: { serving: serving({ notAfter: now + 20 * day }) },
+    failingState: { serving: servingCertificate({ notAfter: now + 2 * day }) },
+    passingState: { serving: servingCertificate({ notAfter: now + 20 * day }) },
   },
   'review-versions': [
     {
@@ -195,19 +195,19 @@ export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = 
   'webhook-failing': {
     failing: 'hook: {}',
     passing: 'hook: {}',
-    failingState: { metrics: { ...measures, failed: 30 } },
-    passingState: { metrics: { ...measures, denied: 30 } },
+    failingState: { metrics: { ...healthyMetrics, failed: 30 } },
+    passingState: { metrics: { ...healthyMetrics, denied: 30 } },
   },
   'webhook-failing-open': {
     failing: 'hook: {failurePolicy: Ignore}',
     passing: 'hook: {failurePolicy: Ignore}',
-    failingState: { metrics: { ...measures, failed: 20 } },
-    passingState: { metrics: measures },
+    failingState: { metrics: { ...healthyMetrics, failed: 20 } },
+    passingState: { metrics: healthyMetrics },
   },
   'webhook-slow': {
     failing: 'hook: {timeoutSeconds: 5}',
     passing: 'hook: {timeoutSeconds: 5}',
-    failingState: { metrics: { ...measures, 'le2.5': 90 } },
+    failingState: { metrics: { ...healthyMetrics, 'le2.5': 90 } },
     passingState: { metrics: { calls: 3, 'le2.5': 2, 'le+Inf': 3 } },
   },
   'no-rules': { failing: 'hook: {rules: []}', passing: 'hook: {}' },
@@ -345,8 +345,10 @@ export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = 
   'expression-fails': {
     failing: boundPolicy('{}'),
     passing: boundPolicy('{}'),
-    failingState: { trials: [{ ...trial, failed: 1, example: { object: pod, message: 'no such key: x' } }] },
-    passingState: { trials: [trial] },
+    failingState: {
+      sampleRuns: [{ ...sampleRun, failedCount: 1, example: { object: pod, message: 'no such key: x' } }],
+    },
+    passingState: { sampleRuns: [sampleRun] },
   },
   'condition-constant': [
     { failing: condition('1 > 2'), passing: condition('request.operation == "CREATE"') },
@@ -381,8 +383,8 @@ export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = 
     {
       failing: boundPolicy('{}'),
       passing: boundPolicy('{}'),
-      failingState: { trials: [{ ...trial, highestCost: 600_000, costliest: pod }] },
-      passingState: { trials: [{ ...trial, highestCost: 400_000, costliest: pod }] },
+      failingState: { sampleRuns: [{ ...sampleRun, highestCost: 600_000, costliestObject: pod }] },
+      passingState: { sampleRuns: [{ ...sampleRun, highestCost: 400_000, costliestObject: pod }] },
     },
   ],
   'cost-grows': {

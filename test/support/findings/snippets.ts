@@ -1,7 +1,7 @@
 export const day = 86_400_000
 /** 100 webhook calls that each took at most 2.5 s. The `le` keys are latency histogram buckets. */
-export const measures = { calls: 100, 'le2.5': 100, 'le+Inf': 100 }
-export const trial = {
+export const healthyMetrics = { calls: 100, 'le2.5': 100, 'le+Inf': 100 }
+export const sampleRun = {
   expression: {
     kind: 'ValidatingAdmissionPolicy',
     ref: {
@@ -15,11 +15,11 @@ export const trial = {
     },
     field: 'spec.validations[0].expression',
   },
-  evaluated: 3,
-  failed: 0,
+  evaluatedCount: 3,
+  failedCount: 0,
   example: null,
   highestCost: 10,
-  costliest: null,
+  costliestObject: null,
   operation: 'UPDATE',
 }
 export const pod = {
@@ -34,9 +34,9 @@ export const excludeNamespaces = (...names: string[]) =>
 export const boundPolicy = (spec: string) => `policy: ${spec}\n---\nbinding: {}`
 export const boundMutation = (spec: string) => `mutatingPolicy: ${spec}\n---\nmutatingBinding: {}`
 export const condition = (text: string) => `hook: {matchConditions: [{name: c, expression: '${text}'}]}`
-export const webhookWithClient = (client: string) => `hook: {clientConfig: ${client}}`
-export const crd = (client: string, versions = '[{name: v1, storage: true}, {name: v2}]') =>
-  `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: things.example.com, creationTimestamp: '2026'}, spec: {group: example.com, versions: ${versions}, conversion: {strategy: Webhook, webhook: {conversionReviewVersions: [v1], clientConfig: ${client}}}}}`
+export const webhookWithClient = (clientConfig: string) => `hook: {clientConfig: ${clientConfig}}`
+export const crd = (clientConfig: string, versions = '[{name: v1, storage: true}, {name: v2}]') =>
+  `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: things.example.com, creationTimestamp: '2026'}, spec: {group: example.com, versions: ${versions}, conversion: {strategy: Webhook, webhook: {conversionReviewVersions: [v1], clientConfig: ${clientConfig}}}}}`
 export const apiService = (spec: string, status = '{}') =>
   `{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.metrics.example.com, creationTimestamp: '2026'}, spec: ${spec}, status: ${status}}`
 export const serviceRef = 'service: {namespace: acme, name: hook, port: 443, path: /check}'

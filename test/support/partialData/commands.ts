@@ -1,7 +1,7 @@
 /** Probes check how a CLI command reports incomplete cluster data. Each command has one or is exempt. */
 import { at, listAt } from '#shared/kube/index.ts'
 import type { CliResult } from '../cli.ts'
-import { type ProbeResult, toFacts } from './probeResult.ts'
+import { type ProbeResult, toClaims } from './probeResult.ts'
 import { changeManifest, deniedPod, pastedError } from './streams.ts'
 
 export const exemptCommands: Readonly<Record<string, string>> = {
@@ -20,50 +20,50 @@ interface CommandProbe {
 /** Gaps must be reported in the JSON. The exit code counts only if the command prints nothing. */
 function jsonProbe(
   command: string,
-  gapField: string,
-  facts: (output: unknown) => ProbeResult['facts'],
+  gapFields: string,
+  claims: (output: unknown) => ProbeResult['claims'],
 ): CommandProbe {
   return {
     command: `${command} -o json`,
     read({ code, stdout, stderr }) {
-      if (stdout === '') return { facts: {}, gaps: code === 3 ? [stderr] : [] }
+      if (stdout === '') return { claims: {}, gaps: code === 3 ? [stderr] : [] }
       const output: unknown = JSON.parse(stdout.replace(/"context": ".*"/g, '"context": ""'))
       return {
-        facts: facts(output),
-        gaps: gapField.split(' ').flatMap(field => listAt(output, ...field.split('.'))),
+        claims: claims(output),
+        gaps: gapFields.split(' ').flatMap(field => listAt(output, ...field.split('.'))),
       }
     },
   }
 }
 
-function textProbe(command: string, failures: readonly number[]): CommandProbe {
+function textProbe(command: string, errorExitCodes: readonly number[]): CommandProbe {
   return {
     command,
     read: ({ code, stdout, stderr }) => ({
-      facts: toFacts(
+      claims: toClaims(
         stdout.split('\n').filter(line => !/uid:|Timestamp:/.test(line)),
         String,
       ),
-      gaps: failures.includes(code ?? 0) || stderr.includes('may be incomplete') ? [stderr] : [],
+      gaps: errorExitCodes.includes(code ?? 0) || stderr.includes('may be incomplete') ? [stderr] : [],
     }),
   }
 }
 
-const listFacts = (field: string, keys: readonly string[], verdict?: string) => (output: unknown) =>
-  toFacts(
+const listClaims = (field: string, keys: readonly string[], verdictField?: string) => (output: unknown) =>
+  toClaims(
     listAt(output, field),
     item => keys.map(key => at(item, key)),
-    item => verdict === undefined || at(item, verdict),
+    item => verdictField === undefined || at(item, verdictField),
   )
 const verdict = (output: unknown) => ({ verdict: at(output, 'verdict') })
 
-function causeFacts(output: unknown): ProbeResult['facts'] {
+function causeClaims(output: unknown): ProbeResult['claims'] {
   const isRootUnknown = listAt(output, 'notes').some(note => String(note).includes('incomplete'))
-  const roots = (cause: unknown) => listAt(cause, 'problems').map(problem => at(problem, 'id'))
-  return toFacts(
+  const rootCauseIds = (cause: unknown) => listAt(cause, 'problems').map(problem => at(problem, 'id'))
+  return toClaims(
     listAt(output, 'causes'),
     cause => at(cause, 'object'),
-    cause => (isRootUnknown ? null : roots(cause).join()),
+    cause => (isRootUnknown ? null : rootCauseIds(cause).join()),
   )
 }
 
@@ -74,14 +74,14 @@ export const commandProbes: readonly CommandProbe[] = [
   textProbe('get all -A -o name', [1, 3]),
   textProbe('explain deployment.spec.replicas', [3]),
   { ...textProbe('diff -f -', [2]), input: changeManifest },
-  jsonProbe('health -A', 'skipped', listFacts('items', ['object'], 'health')),
-  jsonProbe('tree deployment/cart -n shop', 'incomplete', listFacts('nodes', ['id'], 'exists')),
-  jsonProbe('search cart', 'skipped', listFacts('items', ['object'])),
-  jsonProbe('who-can get secrets -A', 'incomplete', listFacts('subjects', ['kind', 'namespace', 'name'])),
+  jsonProbe('health -A', 'skipped', listClaims('items', ['object'], 'health')),
+  jsonProbe('tree deployment/cart -n shop', 'incomplete', listClaims('nodes', ['id'], 'exists')),
+  jsonProbe('search cart', 'skipped', listClaims('items', ['object'])),
+  jsonProbe('who-can get secrets -A', 'incomplete', listClaims('subjects', ['kind', 'namespace', 'name'])),
   jsonProbe('network --from shop/cart --to payments/ledger --port 80', 'incomplete', verdict),
   { ...jsonProbe('trace -f -', 'gaps', verdict), input: deniedPod },
-  jsonProbe('problems', 'incomplete', listFacts('problems', ['id', 'blocksRequests'])),
-  { ...jsonProbe('why', 'incomplete', causeFacts), input: `${pastedError}\n${webhookError}` },
-  jsonProbe('audit', 'gaps engines.gaps', listFacts('findings', ['policy', 'binding', 'object'], 'effect')),
-  jsonProbe('findings', 'gaps notes', listFacts('findings', ['key'])),
+  jsonProbe('problems', 'incomplete', listClaims('problems', ['id', 'blocksRequests'])),
+  { ...jsonProbe('why', 'incomplete', causeClaims), input: `${pastedError}\n${webhookError}` },
+  jsonProbe('audit', 'gaps engines.gaps', listClaims('findings', ['policy', 'binding', 'object'], 'effect')),
+  jsonProbe('findings', 'gaps notes', listClaims('findings', ['key'])),
 ]

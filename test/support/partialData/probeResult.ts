@@ -1,16 +1,16 @@
 /** The output of a stream or command, normalized for comparison. */
 export interface ProbeResult {
   /** Verdicts by subject. `true` means only that the subject is listed. */
-  readonly facts: Readonly<Record<string, unknown>>
+  readonly claims: Readonly<Record<string, unknown>>
   /** The reasons why the result is incomplete. */
   readonly gaps: readonly unknown[]
 }
 
-export function toFacts<Item>(
+export function toClaims<Item>(
   items: readonly Item[],
   key: (item: Item) => unknown,
   verdict: (item: Item) => unknown = () => true,
-): ProbeResult['facts'] {
+): ProbeResult['claims'] {
   return Object.fromEntries(items.map(item => [JSON.stringify(key(item)), verdict(item)]))
 }
 
@@ -21,8 +21,8 @@ const isUnknown = (verdict: unknown): boolean =>
 export function findContradictions(full: ProbeResult, reduced: ProbeResult): readonly string[] {
   const oldGaps = new Set(full.gaps.map(gap => JSON.stringify(gap)))
   const isIncomplete = reduced.gaps.some(gap => gap && !oldGaps.has(JSON.stringify(gap)))
-  return Object.keys({ ...full.facts, ...reduced.facts }).flatMap(key => {
-    const [before, after] = [full.facts[key], reduced.facts[key]]
+  return Object.keys({ ...full.claims, ...reduced.claims }).flatMap(key => {
+    const [before, after] = [full.claims[key], reduced.claims[key]]
     if (before === after || isUnknown(after)) return []
     if (after === 'missing') return `${key} is reported as missing`
     if (before !== undefined && after !== undefined) return `${key} changed from ${before} to ${after}`

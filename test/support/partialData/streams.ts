@@ -2,9 +2,9 @@
 import { waitForSettled } from '#main/cli/settled.ts'
 import type { Engine } from '#main/engine/engine.ts'
 import { AppError, errorBody, isAppError } from '#shared/errors/index.ts'
-import type { Contract, HelmRevisions, OpenState, ParamsOf, ValueOf } from '#shared/ipc/index.ts'
+import type { Contract, HelmRevisions, ParamsOf, StreamSource, ValueOf } from '#shared/ipc/index.ts'
 import { isBuiltInGroup } from '#shared/kinds/index.ts'
-import { type ProbeResult, toFacts } from './probeResult.ts'
+import { type ProbeResult, toClaims } from './probeResult.ts'
 
 export interface Target {
   readonly engine: Engine
@@ -63,7 +63,7 @@ function probe<Name extends keyof Contract & keyof Engine['handlers']>(
     const open = target.engine.handlers[name] as (
       params: unknown,
       notify: () => void,
-    ) => OpenState<never, ValueOf<Contract[Name]>>
+    ) => StreamSource<never, ValueOf<Contract[Name]>>
     const resolvedParams = await params(target)
     const isSettled = (value: ValueOf<Contract[Name]>): boolean =>
       !/[sS]tate":"loading"|"label":"[^"]*…"/.test(JSON.stringify(value)) && read(value) !== false
@@ -75,29 +75,33 @@ function probe<Name extends keyof Contract & keyof Engine['handlers']>(
     name,
     run: target =>
       run(target).catch((error: unknown) =>
-        isAppError(error) ? { facts: {}, gaps: [errorBody(error).message] } : Promise.reject(error),
+        isAppError(error) ? { claims: {}, gaps: [errorBody(error).message] } : Promise.reject(error),
       ),
   }
 }
 
 const { signal } = new AbortController()
-const inContext = ({ context }: Target) => ({ context })
-const core = (resource: string) => ({ group: '', version: 'v1', resource })
-const cart = { resource: { ...core('deployments'), group: 'apps' }, namespace: 'shop', name: 'cart' }
+const contextParams = ({ context }: Target) => ({ context })
+const coreResource = (resource: string) => ({ group: '', version: 'v1', resource })
+const cartRef = {
+  resource: { ...coreResource('deployments'), group: 'apps' },
+  namespace: 'shop',
+  name: 'cart',
+}
 const gapsOf = (sources: readonly { kind?: string; error?: { message: string } | null }[]) =>
   sources.flatMap(({ kind, error }) => (error ? `${kind}: ${error.message}` : []))
 const byId = ({ id }: { id: string }) => id
 const nameOf = ({ namespace, name }: { namespace: string; name: string }) => `${namespace}/${name}`
-const revisions = (value: HelmRevisions) =>
+const readRevisions = (value: HelmRevisions) =>
   !value.isLoading && {
-    facts: toFacts(
+    claims: toClaims(
       value.revisions,
       item => [item.name, item.revision],
       item => item.status,
     ),
     gaps: [value.gap],
   }
-const ignored = { serverFields: true, defaults: true, paths: [] }
+const ignoreRules = { serverFields: true, defaults: true, paths: [] }
 
 export const deniedPod = JSON.stringify({
   apiVersion: 'v1',
@@ -133,7 +137,7 @@ export const streamProbes: readonly Probe[] = [
       }),
       ({ result, sources, malformed }) => {
         if (result === null || typeof result === 'string') return false
-        const listed: readonly unknown[] =
+        const items: readonly unknown[] =
           result.type === 'whoCan'
             ? result.subjects.map(nameOf)
             : result.type === 'risks'
@@ -143,24 +147,24 @@ export const streamProbes: readonly Probe[] = [
                 : result.type === 'flow'
                   ? [result.match]
                   : []
-        return { facts: toFacts(listed, item => item), gaps: [...gapsOf(sources), ...malformed] }
+        return { claims: toClaims(items, item => item), gaps: [...gapsOf(sources), ...malformed] }
       },
     ),
   ),
-  probe('admission.policies', inContext, value => ({
-    facts: toFacts([...value.policies, ...value.bindings], byId),
+  probe('admission.policies', contextParams, value => ({
+    claims: toClaims([...value.policies, ...value.bindings], byId),
     gaps: gapsOf(value.sources),
   })),
-  probe('admission.catalog', inContext, value => ({
-    facts: toFacts(value.policies, item => [item.id, item.bindings.length]),
+  probe('admission.catalog', contextParams, value => ({
+    claims: toClaims(value.policies, item => [item.id, item.bindings.length]),
     gaps: gapsOf(value.sources),
   })),
-  probe('admission.webhooks', inContext, value => ({
-    facts: toFacts(value.webhooks, byId, item => item.endpoint.tone),
+  probe('admission.webhooks', contextParams, value => ({
+    claims: toClaims(value.webhooks, byId, item => item.endpoint.tone),
     gaps: gapsOf(value.sources),
   })),
-  probe('admission.backends', inContext, value => ({
-    facts: toFacts(
+  probe('admission.backends', contextParams, value => ({
+    claims: toClaims(
       value.backends,
       item => item.ref,
       item => item.endpoint.tone,
@@ -178,17 +182,17 @@ export const streamProbes: readonly Probe[] = [
         isManifest: false,
       },
     }),
-    ({ endpoint }) => ({ facts: { endpoint: endpoint.tone }, gaps: [] }),
+    ({ endpoint }) => ({ claims: { endpoint: endpoint.tone }, gaps: [] }),
   ),
   probe(
     'admission.findings',
     ({ context }) => ({ context }),
     value =>
-      value.loading === 0 &&
-      value.trials.done === value.trials.total && {
-        facts: {
-          ...toFacts(value.findings, item => item.key),
-          ...toFacts(value.webhooks, byId, item => item.status === 'working' || undefined),
+      value.pendingCount === 0 &&
+      value.sampleRuns.done === value.sampleRuns.total && {
+        claims: {
+          ...toClaims(value.findings, item => item.key),
+          ...toClaims(value.webhooks, byId, item => item.status === 'working' || undefined),
         },
         gaps: [...gapsOf(value.sources), ...value.notes],
       },
@@ -199,7 +203,7 @@ export const streamProbes: readonly Probe[] = [
       context,
       query: {
         operation: 'CREATE',
-        resource: core('pods'),
+        resource: coreResource('pods'),
         subresource: '',
         namespace: '',
         name: '',
@@ -210,36 +214,36 @@ export const streamProbes: readonly Probe[] = [
     }),
     value =>
       value.state !== 'reading' && {
-        facts: { verdict: value.state === 'traced' ? value.trace.verdict : null },
+        claims: { verdict: value.state === 'traced' ? value.trace.verdict : null },
         gaps: [],
       },
   ),
   probe(
     'admission.audit',
-    inContext,
+    contextParams,
     value =>
       !['reading', 'running'].includes(value.state) && {
-        facts: { [JSON.stringify(Object.entries(value.totals.byEffect).sort())]: true },
+        claims: { [JSON.stringify(Object.entries(value.totals.byEffect).sort())]: true },
         gaps: [...value.gaps, value.error, value.totals.byEffect.unknown],
       },
   ),
   probe(
     'admission.causes',
     ({ context }) => ({ contexts: [context], text: pastedError, namespace: '' }),
-    ([value]) => value !== undefined && { facts: { cause: value.causes[0]?.state }, gaps: [] },
+    ([value]) => value !== undefined && { claims: { cause: value.causes[0]?.state }, gaps: [] },
   ),
   probe(
     'compare.kind',
     ({ context, reference }) => ({
       before: reference,
       after: context,
-      resource: core('pods'),
+      resource: coreResource('pods'),
       namespaces: [],
-      ignore: ignored,
+      ignore: ignoreRules,
     }),
     value =>
       value.phase !== 'reading' && {
-        facts: { differences: value.error ? null : value.rows.length },
+        claims: { differences: value.error ? null : value.rows.length },
         gaps: [],
       },
   ),
@@ -249,11 +253,11 @@ export const streamProbes: readonly Probe[] = [
       context,
       path: manifest,
       namespace: '',
-      rules: { ...ignored, paths: {} },
+      rules: { ...ignoreRules, paths: {} },
     }),
     value =>
       ['done', 'failed'].includes(value.phase) && {
-        facts: toFacts(
+        claims: toClaims(
           value.rows,
           item => item.index,
           item => (['refused', 'unread'].includes(item.state) ? null : item.state),
@@ -264,17 +268,17 @@ export const streamProbes: readonly Probe[] = [
   probe(
     'events.groups',
     ({ context }) => ({ context, filter: { types: [], reasons: [], kinds: [], namespaces: [], text: '' } }),
-    value => ({ facts: { [value.events]: true }, gaps: gapsOf([value.source]) }),
+    value => ({ claims: { [value.eventCount]: true }, gaps: gapsOf([value.source]) }),
   ),
   probe(
     'events.object',
     ({ context, eventSubject }) => ({ context, ...eventSubject }),
-    value => ({ facts: { [value.events.length]: true }, gaps: gapsOf([value.source]) }),
+    value => ({ claims: { [value.events.length]: true }, gaps: gapsOf([value.source]) }),
   ),
   ...(
     [
       { type: 'namespace', namespace: '' },
-      { type: 'object', ref: cart },
+      { type: 'object', ref: cartRef },
     ] as const
   ).map(scope =>
     probe(
@@ -293,9 +297,9 @@ export const streamProbes: readonly Probe[] = [
       }),
       value =>
         value.complete && {
-          facts: {
-            [value.objects]: true,
-            ...toFacts(
+          claims: {
+            [value.objectCount]: true,
+            ...toClaims(
               value.groups.flatMap(group => group.nodes).filter(node => node.type !== 'stack'),
               byId,
               node => (node.type === 'object' ? node.health.state : node.type),
@@ -310,9 +314,9 @@ export const streamProbes: readonly Probe[] = [
     ({ context }) => ({ context, isBackground: false }),
     value =>
       value.complete && {
-        facts: {
-          ...toFacts(value.problems, byId),
-          ...toFacts(
+        claims: {
+          ...toClaims(value.problems, byId),
+          ...toClaims(
             value.problems.filter(item => /not found/.test(item.title)),
             item => item.title,
             () => 'missing',
@@ -321,18 +325,18 @@ export const streamProbes: readonly Probe[] = [
         gaps: gapsOf(value.unreadable),
       },
   ),
-  probe('helm.releases', inContext, revisions),
-  probe('helm.history', ({ context }) => ({ context, namespace: 'shop', name: 'cart' }), revisions),
+  probe('helm.releases', contextParams, readRevisions),
+  probe('helm.history', ({ context }) => ({ context, namespace: 'shop', name: 'cart' }), readRevisions),
   probe(
     'helm.resources',
     ({ context }) => ({
       context,
       reveal: false,
-      storage: { resource: core('secrets'), namespace: 'shop', name: 'sh.helm.release.v1.cart.v2' },
+      storage: { resource: coreResource('secrets'), namespace: 'shop', name: 'sh.helm.release.v1.cart.v2' },
     }),
     value =>
       !value.isLoading && {
-        facts: toFacts(
+        claims: toClaims(
           value.resources,
           item => [item.kind, item.name],
           item => item.drift.state,
@@ -361,7 +365,7 @@ export const streamProbes: readonly Probe[] = [
     },
     value =>
       ['none', 'done'].includes(value.state) && {
-        facts: toFacts(value.effects, item => item.headline),
+        claims: toClaims(value.effects, item => item.headline),
         gaps: value.gaps,
       },
   ),
@@ -375,7 +379,7 @@ export const streamProbes: readonly Probe[] = [
         row.map((cell, to) => ({ key: [namespaces[from], namespaces[to]], cell })),
       )
       return {
-        facts: toFacts(
+        claims: toClaims(
           pairs,
           item => item.key,
           ({ cell }) => (cell.all + cell.some + cell.none === 0 ? null : JSON.stringify(cell)),
@@ -386,25 +390,25 @@ export const streamProbes: readonly Probe[] = [
   ),
   probe(
     'objects.watch',
-    ({ context }) => ({ context, ref: cart }),
+    ({ context }) => ({ context, ref: cartRef }),
     ({ status }) =>
       status.phase !== 'loading' && {
-        facts: { exists: status.phase !== 'failed' || (status.error.kind === 'gone' ? false : null) },
+        claims: { exists: status.phase !== 'failed' || (status.error.kind === 'gone' ? false : null) },
         gaps: [],
       },
   ),
-  probe('overview.view', inContext, ({ nodes, claims, workloads }) => ({
-    facts: toFacts(
+  probe('overview.view', contextParams, ({ nodes, claims, workloads }) => ({
+    claims: toClaims(
       [nodes, claims, ...workloads],
       item => item.source.kind,
       item => (item.source.error ? null : item.total),
     ),
     gaps: [],
   })),
-  probe('overview.controlPlane', inContext, ({ certificates, health }) => ({
-    facts: {
-      ...toFacts(certificates.items, item => item.name),
-      ...toFacts(
+  probe('overview.controlPlane', contextParams, ({ certificates, health }) => ({
+    claims: {
+      ...toClaims(certificates.items, item => item.name),
+      ...toClaims(
         health,
         item => item.path,
         item => item.state,
@@ -414,10 +418,10 @@ export const streamProbes: readonly Probe[] = [
   })),
   probe(
     'resources.discovery',
-    inContext,
+    contextParams,
     value =>
       value.readAt > 0 && {
-        facts: toFacts(
+        claims: toClaims(
           value.resources.filter(item => isBuiltInGroup(item.group)),
           item => [item.group, item.resource],
         ),
@@ -426,10 +430,10 @@ export const streamProbes: readonly Probe[] = [
   ),
   probe(
     'resources.namespaces',
-    inContext,
+    contextParams,
     value =>
       (value.complete || value.error !== undefined) && {
-        facts: toFacts(value.names, String),
+        claims: toClaims(value.names, String),
         gaps: [value.error],
       },
   ),
@@ -438,14 +442,14 @@ export const streamProbes: readonly Probe[] = [
     ({ context }) => ({ context, text: 'cart', limit: 200, namespaces: [], kind: null }),
     value =>
       value.pending === 0 && {
-        facts: toFacts(value.hits, item => [item.kind, nameOf(item)]),
+        claims: toClaims(value.hits, item => [item.kind, nameOf(item)]),
         gaps: value.skipped.map(item => [item.resource, item.code]),
       },
   ),
   probe(
     'tables.view',
     ({ context }) => ({
-      sources: [{ context, resource: core('pods'), namespaces: [] }],
+      sources: [{ context, resource: coreResource('pods'), namespaces: [] }],
       labelSelector: '',
       fieldSelector: '',
       filter: '',
@@ -454,35 +458,39 @@ export const streamProbes: readonly Probe[] = [
     }),
     ({ total, sources }) =>
       sources.every(({ status }) => !['waiting', 'loading'].includes(status.phase)) && {
-        facts: { [total]: true },
+        claims: { [total]: true },
         gaps: sources.map(({ status }) => (status.phase === 'live' ? status.partial : status.phase)),
       },
   ),
-  probe('usage.cluster', inContext, value => ({
-    facts: toFacts([...value.nodes, ...value.namespaces], item => [item.name, item.pods, item.cpu.requests]),
+  probe('usage.cluster', contextParams, value => ({
+    claims: toClaims([...value.nodes, ...value.namespaces], item => [
+      item.name,
+      item.podCount,
+      item.cpu.requests,
+    ]),
     gaps: gapsOf([...value.sources, value.metrics]),
   })),
   probe(
     'usage.object',
-    ({ context }) => ({ context, ref: cart, labelSelector: 'app.kubernetes.io/name=cart' }),
-    value => ({ facts: { [value.totalPods]: true }, gaps: gapsOf([value.pods]) }),
+    ({ context }) => ({ context, ref: cartRef, labelSelector: 'app.kubernetes.io/name=cart' }),
+    value => ({ claims: { [value.totalPods]: true }, gaps: gapsOf([value.podSource]) }),
   ),
   probe(
     'usage.rows',
     ({ context }) => ({ context, kind: 'pods' as const, namespaces: [], rows: [] }),
-    ({ metrics }) => ({ facts: { [metrics.state]: true }, gaps: gapsOf([metrics]) }),
+    ({ metrics }) => ({ claims: { [metrics.state]: true }, gaps: gapsOf([metrics]) }),
   ),
   probe(
     'violations.view',
     ({ context }) => ({ context, query: { start: 0, count: 0 } }),
-    value => !value.isLoading && { facts: { [value.total]: true }, gaps: value.gaps },
+    value => !value.isLoading && { claims: { [value.total]: true }, gaps: value.gaps },
   ),
   probe(
     'violations.summary',
-    inContext,
+    contextParams,
     value =>
       !value.isLoading && {
-        facts: toFacts(
+        claims: toClaims(
           value.counts.filter(item => item.reported > 0),
           item => [item.policy, item.namespace, item.reported],
         ),

@@ -45,8 +45,8 @@ async function respond(request: IncomingMessage): Promise<object | undefined> {
   if (path === `/apis/${groupVersion}`)
     return { apiVersion: 'v1', kind: 'APIResourceList', groupVersion, resources: metricsKinds }
   if (request.method === 'GET') {
-    const listed = metricsKinds.find(({ name }) => path.endsWith(`/${name}`))
-    return listed && { apiVersion: groupVersion, kind: `${listed.kind}List`, metadata: {}, items: [] }
+    const resource = metricsKinds.find(({ name }) => path.endsWith(`/${name}`))
+    return resource && { apiVersion: groupVersion, kind: `${resource.kind}List`, metadata: {}, items: [] }
   }
   const review = (await json(request)) as Review
   if (path === '/convert') return convert(review)
@@ -54,15 +54,18 @@ async function respond(request: IncomingMessage): Promise<object | undefined> {
 }
 
 export async function startBackends(folder: string): Promise<Backends> {
-  const other = await createKeyPair(folder, Object.values(hosts))
+  const untrustedPair = await createKeyPair(folder, Object.values(hosts))
   const tls = await createKeyPair(folder, Object.values(hosts))
   const malfunctions = new Map<string, Malfunction>()
-  const pods = createTlsServer({
+  const podServer = createTlsServer({
     ...tls,
     SNICallback: (host, done) =>
-      done(null, malfunctions.get(host) === 'untrustedCertificate' ? createSecureContext(other) : undefined),
+      done(
+        null,
+        malfunctions.get(host) === 'untrustedCertificate' ? createSecureContext(untrustedPair) : undefined,
+      ),
   })
-  pods.on('request', async (request, response) => {
+  podServer.on('request', async (request, response) => {
     const malfunction = malfunctions.get(request.headers.host?.split(':')[0] ?? '')
     const body = await respond(request).catch(() => undefined)
     const code = malfunction === 'http500' ? 500 : body ? 200 : 404
@@ -73,11 +76,11 @@ export async function startBackends(folder: string): Promise<Backends> {
   const proxy = createServer().on('connect', (request, socket) => {
     socket.on('error', () => socket.destroy())
     if (listeningPorts.test(request.url ?? ''))
-      socket.write('HTTP/1.1 200 OK\r\n\r\n', () => pods.emit('connection', socket))
+      socket.write('HTTP/1.1 200 OK\r\n\r\n', () => podServer.emit('connection', socket))
     else socket.end('HTTP/1.1 502 connection refused\r\n\r\n')
   })
-  const dead = createServer().on('connection', socket => socket.destroy())
-  await once(dead.listen(0, '127.0.0.1'), 'listening')
+  const deadServer = createServer().on('connection', socket => socket.destroy())
+  await once(deadServer.listen(0, '127.0.0.1'), 'listening')
   const udsName = join(folder, 'egress')
   await once(proxy.listen(udsName), 'listening')
   const connection = { proxyProtocol: 'HTTPConnect', transport: { uds: { udsName } } }
@@ -90,12 +93,12 @@ export async function startBackends(folder: string): Promise<Backends> {
   return {
     apiServerFlag: `--egress-selector-config-file=${udsName}.json`,
     tls,
-    otherCa: other.cert,
+    otherCa: untrustedPair.cert,
     malfunctions,
-    deadUrl: `https://127.0.0.1:${(dead.address() as AddressInfo).port}`,
+    deadUrl: `https://127.0.0.1:${(deadServer.address() as AddressInfo).port}`,
     close: () => {
       proxy.close()
-      dead.close()
+      deadServer.close()
     },
   }
 }

@@ -11,7 +11,7 @@ export const cloudContexts = [
 ] as const
 
 /** Writes a kubeconfig in which every cloud-style context is the admin of this cluster. Returns its path. */
-export async function cloudKubeconfig(cluster: Cluster): Promise<string> {
+export async function writeCloudKubeconfig(cluster: Cluster): Promise<string> {
   const config = parse(await readFile(cluster.userKubeconfig('admin'), 'utf8'))
   const [{ context }] = config.contexts
   const contexts = cloudContexts.map(name => ({ name, context: { ...context } }))

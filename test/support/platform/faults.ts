@@ -24,7 +24,7 @@ import {
   operator,
   replicaLimit,
   rule,
-  validating,
+  validatingConfiguration,
   webhook,
 } from './objects.ts'
 import { type RequestName, send } from './oracle.ts'
@@ -45,12 +45,12 @@ export interface Fault {
   /** The fault is visible only in metrics, not in any object. */
   readonly needsMetrics?: boolean
   /** An object whose failure the same problem must explain. */
-  readonly victim?: KubeObject
+  readonly affectedObject?: KubeObject
   readonly steps: readonly Step[]
 }
 
 /** Sets fields, given by their paths. `undefined` removes a field. */
-const set =
+const setFields =
   (target: KubeObject, fields: Readonly<Record<string, unknown>>): Step =>
   async ({ api }) => {
     const before = await api.send('GET', pathOf(target))
@@ -65,10 +65,10 @@ const set =
   }
 
 const add =
-  (added: KubeObject): Step =>
+  (target: KubeObject): Step =>
   async ({ api }) => {
-    await api.create(added)
-    return () => api.send('DELETE', pathOf(added))
+    await api.create(target)
+    return () => api.send('DELETE', pathOf(target))
   }
 
 const remove =
@@ -89,7 +89,7 @@ const misbehave =
 const wrongCa =
   (target: KubeObject, path: string): Step =>
   platform =>
-    set(target, { [`${path}/caBundle`]: btoa(platform.backends.otherCa) })(platform)
+    setFields(target, { [`${path}/caBundle`]: btoa(platform.backends.otherCa) })(platform)
 
 const waitForFailure =
   (request: RequestName): Step =>
@@ -122,7 +122,7 @@ const failUpgrade: Step = async ({ cluster }) => {
 }
 
 const firstContainer = 'spec/template/spec/containers/0'
-const client = 'webhooks/0/clientConfig'
+const clientConfigPath = 'webhooks/0/clientConfig'
 const recreate = { 'spec/strategy': { type: 'Recreate' } }
 const surge = {
   'spec/strategy': { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 0, maxSurge: 1 } },
@@ -131,13 +131,13 @@ const badImage = ({ metadata }: KubeObject) => ({
   [`${firstContainer}/image`]: `registry.invalid/${metadata.name}:2`,
 })
 const crash = { [`${firstContainer}/command`]: ['false'] }
-const noNode = { 'spec/template/spec/nodeSelector': { disk: 'tape' } }
+const unschedulable = { 'spec/template/spec/nodeSelector': { disk: 'tape' } }
 
 type Variant = Pick<Fault, 'broken' | 'steps'> & Partial<Fault>
 
 const changed = (broken: KubeObject, fields: Record<string, unknown>): Variant => ({
   broken,
-  steps: [set(broken, fields)],
+  steps: [setFields(broken, fields)],
 })
 const deleted = (broken: KubeObject): Variant => ({ broken, steps: [remove(broken)] })
 const metricsOnly = (broken: KubeObject, step: Step): Variant => ({
@@ -149,7 +149,7 @@ const scaledToZero = (backend: Backend): Variant => changed(backend.deployment, 
 const cannotPull = (backend: Backend, strategy: object = recreate): Variant =>
   changed(backend.deployment, { ...strategy, ...badImage(backend.deployment) })
 
-const group = (
+const faultGroup = (
   component: string,
   blocks: RequestName | undefined,
   variants: Record<string, Variant>,
@@ -161,15 +161,15 @@ const group = (
     ...variant,
   }))
 
-const deadWebhook = (name: string, namespace: string, matched: object): KubeObject =>
-  validating(
+const deadWebhook = (name: string, namespace: string, matchRule: object): KubeObject =>
+  validatingConfiguration(
     name,
-    webhook(`${name}.example.com`, { namespace: 'default', name }, matched, inNamespace(namespace)),
+    webhook(`${name}.example.com`, { namespace: 'default', name }, matchRule, inNamespace(namespace)),
   )
 
-const backup = deadWebhook('backup', 'retired', rule('', 'configmaps', ['DELETE']))
-const storage = deadWebhook('storage', 'batch', rule('', 'persistentvolumeclaims', ['UPDATE']))
-const retired = object('v1', 'Namespace', 'retired')
+const backupWebhook = deadWebhook('backup', 'retired', rule('', 'configmaps', ['DELETE']))
+const storageWebhook = deadWebhook('storage', 'batch', rule('', 'persistentvolumeclaims', ['UPDATE']))
+const retiredNamespace = object('v1', 'Namespace', 'retired')
 const claim = object('v1', 'PersistentVolumeClaim', 'batch/cache', {
   spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
 })
@@ -178,48 +178,54 @@ const [meshApp, limitedApp] = [deployment('mesh/web'), deployment('limited/repor
 const unmanagedLabels = { app: 'invoices', 'test-cluster.gatehouse.test/shown-only': 'true' }
 
 export const faults: readonly Fault[] = [
-  ...group('ingress', 'ingress', {
-    'wrong-ca': metricsOnly(ingressWebhook, wrongCa(ingressWebhook, client)),
-    'malformed-ca': changed(ingressWebhook, { [`${client}/caBundle`]: btoa('placeholder') }),
-    'missing-ca': metricsOnly(ingressWebhook, set(ingressWebhook, { [`${client}/caBundle`]: undefined })),
+  ...faultGroup('ingress', 'ingress', {
+    'wrong-ca': metricsOnly(ingressWebhook, wrongCa(ingressWebhook, clientConfigPath)),
+    'malformed-ca': changed(ingressWebhook, { [`${clientConfigPath}/caBundle`]: btoa('placeholder') }),
+    'missing-ca': metricsOnly(
+      ingressWebhook,
+      setFields(ingressWebhook, { [`${clientConfigPath}/caBundle`]: undefined }),
+    ),
     'missing-service': deleted(ingress.service),
-    'wrong-port': changed(ingressWebhook, { [`${client}/service/port`]: 444 }),
+    'wrong-port': changed(ingressWebhook, { [`${clientConfigPath}/service/port`]: 444 }),
     'wrong-selector': changed(ingress.service, { 'spec/selector': { app: 'typo' } }),
     'bad-image': cannotPull(ingress),
     'stalled-rollout': { ...cannotPull(ingress, surge), blocks: undefined },
     'scaled-to-zero': scaledToZero(ingress),
     'dead-url': metricsOnly(ingressWebhook, platform =>
-      set(ingressWebhook, {
-        [client]: { url: platform.backends.deadUrl, caBundle: btoa(platform.backends.tls.cert) },
+      setFields(ingressWebhook, {
+        [clientConfigPath]: { url: platform.backends.deadUrl, caBundle: btoa(platform.backends.tls.cert) },
       })(platform),
     ),
   }),
-  ...group('injector', 'meshPod', {
+  ...faultGroup('injector', 'meshPod', {
     'http-500': metricsOnly(injectorWebhook, misbehave(hosts.injector, 'http500')),
     'invalid-response': metricsOnly(injectorWebhook, misbehave(hosts.injector, 'invalidResponse')),
     'rotated-certificate': metricsOnly(injectorWebhook, misbehave(hosts.injector, 'untrustedCertificate')),
     'closed-target-port': metricsOnly(
       injector.service,
-      set(injector.service, { 'spec/ports/0/targetPort': 9999 }),
+      setFields(injector.service, { 'spec/ports/0/targetPort': 9999 }),
     ),
     'unknown-target-port': changed(injector.service, { 'spec/ports/0/targetPort': 'typo' }),
-    unschedulable: changed(injector.deployment, { ...recreate, ...noNode }),
+    unschedulable: changed(injector.deployment, { ...recreate, ...unschedulable }),
     'stalls-deployment': {
       broken: injector.deployment,
-      victim: meshApp,
+      affectedObject: meshApp,
       steps: [...cannotPull(injector).steps, waitForFailure('meshPod'), add(meshApp)],
     },
   }),
-  ...group('gatekeeper', 'namespace', {
+  ...faultGroup('gatekeeper', 'namespace', {
     'scaled-to-zero': scaledToZero(gatekeeper),
     'bad-image': cannotPull(gatekeeper),
-    bypassed: { ...changed(gatekeeperWebhook, { [`${client}/service/name`]: 'renamed' }), blocks: undefined },
+    bypassed: {
+      ...changed(gatekeeperWebhook, { [`${clientConfigPath}/service/name`]: 'renamed' }),
+      blocks: undefined,
+    },
     'bypassed-by-ca': {
-      ...metricsOnly(gatekeeperWebhook, wrongCa(gatekeeperWebhook, client)),
+      ...metricsOnly(gatekeeperWebhook, wrongCa(gatekeeperWebhook, clientConfigPath)),
       blocks: undefined,
     },
   }),
-  ...group('policy', 'deployment', {
+  ...faultGroup('policy', 'deployment', {
     'missing-parameter': deleted(replicaLimit.parameter),
     'unknown-parameter-kind': changed(replicaLimit.policy, {
       'spec/paramKind': { apiVersion: 'example.com/v1', kind: 'Limit' },
@@ -232,44 +238,55 @@ export const faults: readonly Fault[] = [
       broken: replicaLimit.policy,
     },
   }),
-  ...group('mutation', 'secret', { 'missing-parameter': deleted(costCenter.parameter) }),
-  ...group('conversion', 'database', {
+  ...faultGroup('mutation', 'secret', { 'missing-parameter': deleted(costCenter.parameter) }),
+  ...faultGroup('conversion', 'database', {
     'missing-service': deleted(operator.service),
     'bad-image': cannotPull(operator),
     'wrong-ca': metricsOnly(databaseCrd, wrongCa(databaseCrd, 'spec/conversion/webhook/clientConfig')),
   }),
-  ...group('apiservice', 'metrics', {
+  ...faultGroup('apiservice', 'metrics', {
     'missing-service': deleted(adapter.service),
     'scaled-to-zero': scaledToZero(adapter),
     'wrong-port': changed(apiService, { 'spec/service/port': 444 }),
   }),
-  ...group('quota', 'limitedPod', {
+  ...faultGroup('quota', 'limitedPod', {
     exhausted: {
       broken: quota,
       isIntended: true,
-      victim: limitedApp,
+      affectedObject: limitedApp,
       steps: [add(quota), waitForFailure('limitedPod'), add(limitedApp)],
     },
   }),
-  ...group('namespace', 'deleteContent', {
+  ...faultGroup('namespace', 'deleteContent', {
     stuck: {
       // Creating and deleting a namespace needs all of these.
       components: ['namespace', 'gatekeeper', 'apiservice', 'conversion'],
-      broken: backup,
-      victim: retired,
-      steps: [blockDeletion(backup, 'deleteContent', retired, object('v1', 'ConfigMap', 'retired/content'))],
+      broken: backupWebhook,
+      affectedObject: retiredNamespace,
+      steps: [
+        blockDeletion(
+          backupWebhook,
+          'deleteContent',
+          retiredNamespace,
+          object('v1', 'ConfigMap', 'retired/content'),
+        ),
+      ],
     },
   }),
-  ...group('finalizer', 'updateClaim', {
-    blocked: { broken: storage, victim: claim, steps: [blockDeletion(storage, 'updateClaim', claim)] },
+  ...faultGroup('finalizer', 'updateClaim', {
+    blocked: {
+      broken: storageWebhook,
+      affectedObject: claim,
+      steps: [blockDeletion(storageWebhook, 'updateClaim', claim)],
+    },
   }),
-  ...group('helm', undefined, {
+  ...faultGroup('helm', undefined, {
     'failed-upgrade': {
       broken: object('', 'HelmRelease', `${release.namespace}/${release.name}`),
       steps: [failUpgrade],
     },
   }),
-  ...group('workload', undefined, {
+  ...faultGroup('workload', undefined, {
     'bad-image': cannotPull(frontend),
     crash: changed(frontend.deployment, { ...recreate, ...crash }),
     'too-large': changed(frontend.deployment, {

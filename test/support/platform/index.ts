@@ -9,7 +9,7 @@ import { type Cluster, type ClusterOptions, startCluster } from '../../cluster/h
 import { upgradeRelease } from '../realistic/index.ts'
 import { Api, pathOf, retry } from './api.ts'
 import { type Backends, startBackends } from './backends.ts'
-import { commonObjects, substitutes } from './objects.ts'
+import { commonObjects, upstreamSubstitutes } from './objects.ts'
 import { waitUntilBlocked } from './oracle.ts'
 import { archive, upstreamObjects } from './upstream.ts'
 
@@ -77,7 +77,7 @@ export async function startPlatform(options: ClusterOptions = {}): Promise<Platf
     await rm(folder, { recursive: true, force: true })
   }
   try {
-    const objects = existsSync(archive) ? upstreamObjects(folder, backends.tls) : substitutes
+    const objects = existsSync(archive) ? upstreamObjects(folder, backends.tls) : upstreamSubstitutes
     cluster = await startCluster({ ...options, apiServerFlags: [backends.apiServerFlag] })
     const platform = { cluster, api: new Api(cluster), backends, stop }
     await install(platform, [...commonObjects, ...objects])

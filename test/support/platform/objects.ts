@@ -2,7 +2,7 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import { buildCrds } from '../realistic/crds.ts'
 
-export const admission = 'admissionregistration.k8s.io/v1'
+export const admissionApiVersion = 'admissionregistration.k8s.io/v1'
 export const container = { name: 'app', image: 'registry.example.com/app:1' }
 
 /** @param id `name` or `namespace/name` */
@@ -72,19 +72,19 @@ export const inNamespace = (name: string, operator = 'In'): object => ({
   namespaceSelector: { matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator, values: [name] }] },
 })
 
-export const webhook = (name: string, service: object, matched: object, fields = {}): object => ({
+export const webhook = (name: string, service: object, matchRule: object, fields = {}): object => ({
   name,
   clientConfig: { service },
-  rules: [matched],
+  rules: [matchRule],
   sideEffects: 'None',
   admissionReviewVersions: ['v1'],
   ...fields,
 })
 
-export const validating = (name: string, ...webhooks: readonly object[]): KubeObject =>
-  object(admission, 'ValidatingWebhookConfiguration', name, { webhooks })
+export const validatingConfiguration = (name: string, ...webhooks: readonly object[]): KubeObject =>
+  object(admissionApiVersion, 'ValidatingWebhookConfiguration', name, { webhooks })
 
-export const ingressWebhook: KubeObject = validating(
+export const ingressWebhook: KubeObject = validatingConfiguration(
   'ingress-nginx-admission',
   webhook(
     'validate.nginx.ingress.kubernetes.io',
@@ -93,7 +93,7 @@ export const ingressWebhook: KubeObject = validating(
   ),
 )
 const outsideGatekeeper = inNamespace('gatekeeper-system', 'NotIn')
-export const gatekeeperWebhook: KubeObject = validating(
+export const gatekeeperWebhook: KubeObject = validatingConfiguration(
   'gatekeeper-validating-webhook-configuration',
   webhook('validation.gatekeeper.sh', gatekeeper.service.metadata, rule('*', '*'), {
     ...outsideGatekeeper,
@@ -106,16 +106,21 @@ export const gatekeeperWebhook: KubeObject = validating(
     outsideGatekeeper,
   ),
 )
-export const injectorWebhook: KubeObject = object(admission, 'MutatingWebhookConfiguration', 'injector', {
-  webhooks: [
-    webhook(
-      'inject.example.com',
-      injector.service.metadata,
-      rule('', 'pods', ['CREATE']),
-      inNamespace('mesh'),
-    ),
-  ],
-})
+export const injectorWebhook: KubeObject = object(
+  admissionApiVersion,
+  'MutatingWebhookConfiguration',
+  'injector',
+  {
+    webhooks: [
+      webhook(
+        'inject.example.com',
+        injector.service.metadata,
+        rule('', 'pods', ['CREATE']),
+        inNamespace('mesh'),
+      ),
+    ],
+  },
+)
 export const apiService: KubeObject = object(
   'apiregistration.k8s.io/v1',
   'APIService',
@@ -149,7 +154,7 @@ export interface NativePolicy {
 function nativePolicy(
   kind: string,
   name: string,
-  matched: object,
+  matchRule: object,
   spec: object,
   bindingSpec = {},
 ): NativePolicy {
@@ -158,10 +163,14 @@ function nativePolicy(
   const paramRef = { ...parameter.metadata, parameterNotFoundAction: 'Deny' }
   return {
     parameter,
-    policy: object(admission, kind, name, {
-      spec: { paramKind, matchConstraints: { resourceRules: [matched], ...inNamespace('tenant') }, ...spec },
+    policy: object(admissionApiVersion, kind, name, {
+      spec: {
+        paramKind,
+        matchConstraints: { resourceRules: [matchRule], ...inNamespace('tenant') },
+        ...spec,
+      },
     }),
-    binding: object(admission, `${kind}Binding`, name, {
+    binding: object(admissionApiVersion, `${kind}Binding`, name, {
       spec: { policyName: name, paramRef, ...bindingSpec },
     }),
   }
@@ -211,7 +220,7 @@ function clusterCrd(group: string, version: string, kind: string): KubeObject {
 const validations = [
   { expression: '!object.spec.?hostIPC.orValue(false)', message: 'hostIPC is not allowed.' },
 ]
-const constraint = [
+const constraintObjects = [
   clusterCrd('constraints.gatekeeper.sh', 'v1beta1', 'NoHostIpc'),
   object('templates.gatekeeper.sh/v1', 'ConstraintTemplate', 'nohostipc', {
     spec: {
@@ -238,14 +247,14 @@ export const commonObjects: readonly KubeObject[] = [
   ...[injector, operator, replicaLimit, portLimit, costCenter].flatMap(Object.values),
   // Metrics count an expression error as a denial, so Gatehouse needs an object to evaluate the policy on.
   deployment('tenant/api'),
-  ...constraint,
+  ...constraintObjects,
   injectorWebhook,
   databaseCrd,
   database('v1', 'orders'),
 ]
 
 /** Replaces the upstream manifests in the small fixture. The names are the same, so the same faults apply. */
-export const substitutes: readonly KubeObject[] = [
+export const upstreamSubstitutes: readonly KubeObject[] = [
   ...namespaces('ingress-nginx gatekeeper-system monitoring'),
   ...[ingress, gatekeeper, adapter, frontend].flatMap(Object.values),
   clusterCrd('templates.gatekeeper.sh', 'v1', 'ConstraintTemplate'),

@@ -7,9 +7,9 @@ import { container, database, deployment, object } from './objects.ts'
 type Probe = (api: Api) => Promise<unknown>
 
 const create =
-  (created: KubeObject): Probe =>
+  (manifest: KubeObject): Probe =>
   api =>
-    api.send('POST', `${collectionPath(created)}?dryRun=All`, created)
+    api.send('POST', `${collectionPath(manifest)}?dryRun=All`, manifest)
 const pod = (namespace: string): Probe =>
   create(object('v1', 'Pod', `${namespace}/probe`, { spec: { containers: [container] } }))
 

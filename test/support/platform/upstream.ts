@@ -12,9 +12,9 @@ export const archive: string = join(sharedFolder, 'data/platform.tar.gz')
 
 /** Replaces container commands, because the test cluster would run them on this machine. */
 function replaceCommands(workload: KubeObject): void {
-  for (const list of ['initContainers', 'containers']) {
-    const command = list === 'initContainers' || workload.kind === 'Job' ? ['true'] : undefined
-    for (const container of listAt(workload, 'spec', 'template', 'spec', list))
+  for (const field of ['initContainers', 'containers']) {
+    const command = field === 'initContainers' || workload.kind === 'Job' ? ['true'] : undefined
+    for (const container of listAt(workload, 'spec', 'template', 'spec', field))
       Object.assign(fieldsOf(container), { command, args: undefined, lifecycle: undefined })
   }
 }

@@ -26,9 +26,9 @@ interface ReleaseName {
   readonly name: string
 }
 
-const timeout = '--timeout=180s'
+const timeoutFlag = '--timeout=180s'
 const homeOf = (cluster: Cluster): string => join(cluster.dir, 'realistic')
-const documents = (objects: readonly object[]): string =>
+const toJsonLines = (objects: readonly object[]): string =>
   objects.map(object => JSON.stringify(object)).join('\n')
 
 /** Runs the real helm as the cluster's admin, and returns its output. Throws if helm fails. */
@@ -78,9 +78,9 @@ export async function installRealistic(cluster: Cluster, size: 'full' | 'small' 
   else await Promise.all([create(cluster, policies.slice(0, 300)), create(cluster, policies.slice(300))])
   await Promise.all([
     ...['shop', 'data', 'search', 'blog', 'monitoring'].map(namespace =>
-      kubectl(cluster, `rollout status deployments,statefulsets -n ${namespace} ${timeout}`),
+      kubectl(cluster, `rollout status deployments,statefulsets -n ${namespace} ${timeoutFlag}`),
     ),
-    kubectl(cluster, `wait hpa --all -n shop --for=condition=ScalingActive ${timeout}`),
+    kubectl(cluster, `wait hpa --all -n shop --for=condition=ScalingActive ${timeoutFlag}`),
   ])
 }
 
@@ -91,7 +91,7 @@ async function kubectl(cluster: Cluster, command: string, options: KubectlOption
 }
 
 async function create(cluster: Cluster, objects: readonly object[]): Promise<void> {
-  await kubectl(cluster, 'create --validate=false -f -', { input: documents(objects) })
+  await kubectl(cluster, 'create --validate=false -f -', { input: toJsonLines(objects) })
 }
 
 async function installCheckout(cluster: Cluster): Promise<void> {
@@ -118,7 +118,7 @@ async function installStorefront(cluster: Cluster): Promise<void> {
   const { storefront } = realistic.releases
   const image = { repository: 'registry.example.com/shop/storefront', tag: '5.1.0' }
   await upgradeRelease(cluster, storefront, 'webapp', { image, replicas: 1 })
-  await kubectl(cluster, `rollout status deployment/storefront -n shop ${timeout}`)
+  await kubectl(cluster, `rollout status deployment/storefront -n shop ${timeoutFlag}`)
   const pods = await kubectl(cluster, 'get pods -n shop -l app.kubernetes.io/instance=storefront -o json')
   const { namespace, name, labels } = JSON.parse(pods).items[0].metadata
   await create(cluster, [
@@ -135,7 +135,7 @@ async function installStorefront(cluster: Cluster): Promise<void> {
 }
 
 async function installCustomResources(cluster: Cluster, tls: KeyPair): Promise<void> {
-  const input = documents(customResources)
+  const input = toJsonLines(customResources)
   const created = await kubectl(cluster, 'create -f - -o jsonpath={.kind}={.metadata.uid}&', { input })
   const uids = new URLSearchParams(created)
   await kubectl(cluster, 'apply --server-side --subresource=status -f -', { input })

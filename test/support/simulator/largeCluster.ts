@@ -9,18 +9,22 @@ import { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 
 const namespaces = ['shop', 'payments', 'platform', 'search', 'batch'] as const
-const podsPerSet = 50
+const podsPerReplicaSet = 50
 const image = `${registry}/shop/web:2.14.1`
 const container = { name: 'web', image, port: 8080 }
 
 /** Creates a Pod whose name, IP and node are derived from its index. */
-function generatePod(index: number, generation: number, created: number, template: Template): KubeObject {
+function generatePod(index: number, generation: number, createdAt: number, template: Template): KubeObject {
   const namespace = namespaces[index % namespaces.length] ?? namespaces[0]
-  const set = `web-${Math.floor(index / podsPerSet)}-${stableSuffix(9, String(Math.floor(index / podsPerSet)))}`
-  const name = `${set}-${stableSuffix(5, String(index), String(generation))}`
-  const labels = { 'app.kubernetes.io/name': 'web', team: namespace, 'pod-template-hash': set.slice(-9) }
+  const replicaSet = `web-${Math.floor(index / podsPerReplicaSet)}-${stableSuffix(9, String(Math.floor(index / podsPerReplicaSet)))}`
+  const name = `${replicaSet}-${stableSuffix(5, String(index), String(generation))}`
+  const labels = {
+    'app.kubernetes.io/name': 'web',
+    team: namespace,
+    'pod-template-hash': replicaSet.slice(-9),
+  }
   const node = `node-${index % 200}`
-  const base = makeObject('Pod', namespace, name, created, {
+  const base = makeObject('Pod', namespace, name, createdAt, {
     labels,
     spec: { ...template.spec, nodeName: node },
     status: { ...template.status, podIP: podIp(index), podIPs: [{ ip: podIp(index) }] },
@@ -28,8 +32,8 @@ function generatePod(index: number, generation: number, created: number, templat
   const owner = {
     apiVersion: 'apps/v1',
     kind: 'ReplicaSet',
-    name: set,
-    uid: stableUid('ReplicaSet', namespace, set),
+    name: replicaSet,
+    uid: stableUid('ReplicaSet', namespace, replicaSet),
     controller: true,
     blockOwnerDeletion: true,
   }
@@ -58,11 +62,11 @@ function createTemplate(now: number): Template {
     containerStatuses: [makeContainerStatus(base, container, { type: 'running' }, now)],
     qosClass: 'Burstable',
   }
-  const shared = withManagers(base, [
+  const managedPod = withManagers(base, [
     { manager: 'kube-controller-manager', time: now, fields: { spec } },
     { manager: 'kubelet', subresource: 'status', time: now, fields: { status } },
   ])
-  return { spec, status, managedFields: shared.metadata.managedFields ?? [] }
+  return { spec, status, managedFields: managedPod.metadata.managedFields ?? [] }
 }
 
 /** A store with `count` running pods in five namespaces. */
@@ -115,8 +119,8 @@ export class Churn {
     if (rate <= 0) return
     const startedAt = performance.now()
     this.#timer = setInterval(() => {
-      const due = Math.floor(((performance.now() - startedAt) / 1000) * rate)
-      while (this.#changes < due) this.step(Date.now())
+      const targetCount = Math.floor(((performance.now() - startedAt) / 1000) * rate)
+      while (this.#changes < targetCount) this.step(Date.now())
     }, tickMs)
   }
 

@@ -9,8 +9,8 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { type SendOptions, sendRequest } from './client.ts'
 import { getSocketPath } from './server.ts'
 
-export const shop = '/api/v1/namespaces/shop'
-export const apps = '/apis/apps/v1/namespaces'
+export const shopPath = '/api/v1/namespaces/shop'
+export const appsPath = '/apis/apps/v1/namespaces'
 
 export interface ParsedResponse {
   readonly status: number
@@ -56,7 +56,8 @@ export function setUpWritableCluster(): WritableCluster {
       ...(type === undefined ? {} : { 'content-type': type }),
     }
     const response = await sendRequest(fixture.socket, path, {
-      method, headers,
+      method,
+      headers,
       ...(text === undefined ? {} : { body: text }),
     })
     const warnings = String(response.headers.warning ?? '')

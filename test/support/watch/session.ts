@@ -31,14 +31,19 @@ export class TestSession implements ClusterSession {
     throw new Error('TestSession does not support connect')
   }
   readonly namespaces = new Observable<readonly string[]>([])
-  suspectCalls = 0
+  unresponsiveReportCount = 0
   lastResponseAt = Number.NEGATIVE_INFINITY
-  readonly #base: string
+  readonly #baseUrl: string
   readonly #agent: Agent
   readonly #headers: Readonly<Record<string, string>>
 
-  constructor(base: string, context = 'test', headers: Readonly<Record<string, string>> = {}, ca?: string) {
-    this.#base = base
+  constructor(
+    baseUrl: string,
+    context = 'test',
+    headers: Readonly<Record<string, string>> = {},
+    ca?: string,
+  ) {
+    this.#baseUrl = baseUrl
     this.#headers = headers
     this.#agent = new Agent(ca === undefined ? {} : { connect: { ca } })
     this.context = context
@@ -63,7 +68,7 @@ export class TestSession implements ClusterSession {
   }
 
   reportUnresponsive(): void {
-    this.suspectCalls++
+    this.unresponsiveReportCount++
   }
 
   getStats(): never {
@@ -77,7 +82,7 @@ export class TestSession implements ClusterSession {
   async request(request: ApiRequest): Promise<ApiResponse> {
     const query = Object.entries(request.query ?? {}).filter(([, value]) => value !== undefined)
     const search = new URLSearchParams(query.map(([key, value]): [string, string] => [key, String(value)]))
-    const { statusCode, headers, body } = await send(`${this.#base}${request.path}?${search}`, {
+    const { statusCode, headers, body } = await send(`${this.#baseUrl}${request.path}?${search}`, {
       dispatcher: this.#agent,
       method: request.method,
       headers: { ...this.#headers, accept: request.accept ?? 'application/json' },
@@ -126,7 +131,7 @@ function responseError(status: number, text: string, retryAfter: unknown): AppEr
 export class TestApi<S extends ClusterSession = TestSession> implements ApiClient {
   readonly session: S
   readonly discovery: Observable<Discovery>
-  allowed: readonly string[] = []
+  readableNamespaces: readonly string[] = []
 
   constructor(session: S, resources: readonly ResourceInfo[] = [pods]) {
     this.session = session
@@ -142,7 +147,7 @@ export class TestApi<S extends ClusterSession = TestSession> implements ApiClien
   }
 
   allowedNamespaces(): Promise<readonly string[]> {
-    return Promise.resolve(this.allowed)
+    return Promise.resolve(this.readableNamespaces)
   }
 
   findKind = (): never => notImplemented()

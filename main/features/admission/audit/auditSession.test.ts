@@ -28,7 +28,7 @@ function info(kind: string, overrides: Partial<ResourceInfo>): ResourceInfo {
   }
 }
 
-const served = [
+const servedResources = [
   ...kinds.map(kind => info(kind, {})),
   info('ConfigMap', { group: '', namespaced: true }),
   info('Namespace', { group: '' }),
@@ -83,14 +83,14 @@ interface RunOptions {
 async function runAudit(objects: readonly KubeObject[], overrides: RunOptions = {}): Promise<AuditSession> {
   const { stalledKinds = [], clock = fastClock, onChange = () => undefined } = overrides
   const listObjects = (resource: string): readonly KubeObject[] => {
-    const kind = served.find(item => item.resource === resource)?.kind
+    const kind = servedResources.find(item => item.resource === resource)?.kind
     return objects.filter(item => item.kind === kind)
   }
   const api = {
     context: 'c',
-    discovery: new Observable({ resources: served, failures: [], readAt: 1 }),
+    discovery: new Observable({ resources: servedResources, failures: [], readAt: 1 }),
     find: () => null,
-    findKind: (_: string, kind: string) => served.find(item => item.kind === kind) ?? null,
+    findKind: (_: string, kind: string) => servedResources.find(item => item.kind === kind) ?? null,
     schema: async () => ({ root: null, schemas: {} }),
     list: async (resourceInfo: ResourceInfo) => ({
       items: listObjects(resourceInfo.resource),
@@ -102,7 +102,7 @@ async function runAudit(objects: readonly KubeObject[], overrides: RunOptions = 
   const watches = {
     objects: (_: unknown, { resource }: { readonly resource: { readonly resource: string } }) => {
       const isStalled = stalledKinds.includes(
-        served.find(item => item.resource === resource.resource)?.kind ?? '',
+        servedResources.find(item => item.resource === resource.resource)?.kind ?? '',
       )
       return {
         phase: { get: () => ({ phase: isStalled ? 'loading' : 'live' }) },
@@ -115,8 +115,16 @@ async function runAudit(objects: readonly KubeObject[], overrides: RunOptions = 
   }
   const opa = { evaluate: async () => new Map() }
   const sourcesFor = <Sources>(_context: string, sources: Sources) => sources
-  const setup = { api, watches, clock, opa, isSnapshot: false, sourcesFor, onChange: () => onChange(session) }
-  const session: AuditSession = new AuditSession(setup, { context: 'c' })
+  const options = {
+    api,
+    watches,
+    clock,
+    opa,
+    isSnapshot: false,
+    sourcesFor,
+    onChange: () => onChange(session),
+  }
+  const session: AuditSession = new AuditSession(options, { context: 'c' })
   sessions.push(session)
   await session.ended
   return session
@@ -127,12 +135,12 @@ const signal = new AbortController().signal
 it('reports policy lists that time out as gaps, in the view and in exports', async () => {
   const session = await runAudit([policy, binding, configMap, namespace], { stalledKinds: kinds })
   const { state, gaps } = session.view()
-  const texts = kinds.map(kind => `Timed out loading ${kind}.`)
-  expect([state, gaps.map(({ message }) => message).sort()]).toEqual(['done', texts.sort()])
+  const timeoutMessages = kinds.map(kind => `Timed out loading ${kind}.`)
+  expect([state, gaps.map(({ message }) => message).sort()]).toEqual(['done', timeoutMessages.sort()])
   const { text } = await session.exportFile('json', signal)
   expect(JSON.parse(text)).toMatchObject({
     findings: [],
-    gaps: expect.arrayContaining(texts),
+    gaps: expect.arrayContaining(timeoutMessages),
     assumptions: [expect.stringContaining('system:masters')],
   })
 }, 120_000)

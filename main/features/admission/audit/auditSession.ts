@@ -90,8 +90,8 @@ export class AuditSession {
   #errorDetails: Pick<AuditView, 'error' | 'line' | 'column'> = {}
   #unexpectedError: unknown = null
   #progress: AuditProgress | null = null
-  #done = 0
-  #total = 0
+  #doneCount = 0
+  #totalCount = 0
   #durationMs: number | null = null
   #draft: readonly KubeObject[] | null = null
   readonly ended: Promise<void>
@@ -126,17 +126,17 @@ export class AuditSession {
       totals = new AuditTally().totals,
       groups = [],
       otherGroups = 0,
-      policies = 0,
+      policyCount = 0,
     } = this.#progress ?? {}
     const engines = this.#getEngineAudit()
     return {
       run: this.run,
       state: this.#state,
       ...this.#errorDetails,
-      done: this.#done,
-      total: Math.max(this.#total, this.#done),
+      done: this.#doneCount,
+      total: Math.max(this.#totalCount, this.#doneCount),
       durationMs: this.#durationMs ?? clock.elapsed() - this.#startElapsedMs,
-      policies,
+      policies: policyCount,
       totals,
       ...(engines === undefined ? {} : { engines }),
       groups: maskTexts(groups, this.#loader.loadedSecrets()),
@@ -231,7 +231,8 @@ export class AuditSession {
   getCaveats(): AuditCaveats {
     const gaps = this.#gaps.map(({ message }) => message)
     return {
-      gaps: this.#state === 'done' ? gaps : [...gaps, formatIncompleteMessage(this.#done, this.#total)],
+      gaps:
+        this.#state === 'done' ? gaps : [...gaps, formatIncompleteMessage(this.#doneCount, this.#totalCount)],
       assumptions: this.#assumptions,
     }
   }
@@ -292,10 +293,10 @@ export class AuditSession {
     if (this.#draft === null) return
     const lists = bindingKinds.map(kind => this.#loader.getObjects(admissionKindQuery(kind)))
     const bindings = lists.flatMap(itemsOf)
-    const added = createMissingBindings(this.#draft, bindings)
-    if (added.length === 0) return
-    this.#draft = [...this.#draft, ...added]
-    for (const binding of added)
+    const addedBindings = createMissingBindings(this.#draft, bindings)
+    if (addedBindings.length === 0) return
+    this.#draft = [...this.#draft, ...addedBindings]
+    for (const binding of addedBindings)
       this.#assumptions.push(
         `Policy ${textAt(binding, 'spec', 'policyName')} has no binding, so the audit assumes a binding with no restrictions.`,
       )
@@ -367,8 +368,8 @@ export class AuditSession {
     const deadline = this.#options.clock.elapsed() + loadTimeoutMs
     for (let isFinal = false; ; ) {
       const progress = await step(isFinal)
-      const all = [...this.#loader.dependencies, ...progress.dependencies]
-      this.#loader.load([...new Map(all.map(item => [dependencyKey(item), item])).values()])
+      const dependencies = [...this.#loader.dependencies, ...progress.dependencies]
+      this.#loader.load([...new Map(dependencies.map(item => [dependencyKey(item), item])).values()])
       if (!progress.isWaiting || isFinal) {
         this.#progress = progress
         return
@@ -418,7 +419,7 @@ export class AuditSession {
     await mapConcurrent(queue, countConcurrency, async ({ info, namespace }) => {
       // Ignore errors here. They are reported when the objects are listed.
       const list = await this.#options.api.list(info, { namespace, limit: 1, signal }).catch(ignoreErrors())
-      this.#total += list === null ? 0 : list.items.length + (list.remaining ?? 0)
+      this.#totalCount += list === null ? 0 : list.items.length + (list.remaining ?? 0)
     })
   }
 
@@ -452,7 +453,7 @@ export class AuditSession {
       })
       this.#adjustBatchSize(durationMs)
       offset += batch.length
-      this.#done += batch.length
+      this.#doneCount += batch.length
       onChange()
       this.#readAbort.signal.throwIfAborted()
     }

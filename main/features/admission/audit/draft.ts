@@ -38,14 +38,15 @@ export function createMissingBindings(
   draft: readonly KubeObject[],
   bindings: readonly KubeObject[],
 ): readonly KubeObject[] {
-  const bound = new Set(
+  const bindingKeys = new Set(
     [...bindings, ...draft.filter(({ kind }) => kind.endsWith('AdmissionPolicyBinding'))].map(
       ({ kind, spec }) => `${kind} ${isMapping(spec) ? String(spec.policyName) : ''}`,
     ),
   )
   return draft
     .filter(
-      ({ kind, metadata }) => /AdmissionPolicy$/.test(kind) && !bound.has(`${kind}Binding ${metadata.name}`),
+      ({ kind, metadata }) =>
+        /AdmissionPolicy$/.test(kind) && !bindingKeys.has(`${kind}Binding ${metadata.name}`),
     )
     .map(({ apiVersion, kind, metadata }) => ({
       apiVersion,

@@ -35,11 +35,11 @@ export class EngineTally {
     for (const gap of gaps) if (this.#gaps.size < maxReasons) this.#gaps.add(gap)
   }
 
-  add(findings: readonly AuditFinding[], objects: number, evaluations: number): void {
+  add(findings: readonly AuditFinding[], objectCount: number, evaluationCount: number): void {
     this.#tally.add(
       findings.filter(({ effect }) => effect !== 'unknown'),
-      objects,
-      evaluations,
+      objectCount,
+      evaluationCount,
     )
     for (const { effect, change, object, field: _field, message: reason, engine = '', ...rule } of findings) {
       if (effect !== 'unknown' || change === 'gone') continue

@@ -50,7 +50,7 @@ export interface AuditProgress {
   readonly resources: readonly ResourceInfo[]
   /** The subset of `resources` matched only by engine policies, as `group/resource`. */
   readonly engineResources: readonly string[]
-  readonly policies: number
+  readonly policyCount: number
   /** Null if the cluster has no policy engine. */
   readonly engines: EngineAudit | null
   /** The names of all engine policies and constraints. */

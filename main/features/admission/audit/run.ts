@@ -56,7 +56,7 @@ export class AuditRun {
   readonly #config: AuditConfig
   readonly #store: ClusterStateStore
   readonly #isCancelled: () => boolean
-  readonly #compiled = new CompiledPolicies()
+  readonly #compiledPolicies = new CompiledPolicies()
   readonly #tally = new AuditTally()
   readonly #engineTally = new EngineTally()
   /** Findings from native policies and from Kyverno and Gatekeeper, in the order they were found. */
@@ -89,13 +89,13 @@ export class AuditRun {
     this.#engineTally.begin(finalScenario.engines)
     this.#engineNames = finalScenario.engines.names
     const hasLevelChange = review?.changes.some(change => getLevelChange(change) !== null)
-    const native = [
+    const nativeResources = [
       ...(hasLevelChange ? podSecurityResources(cluster) : []),
       ...(review === undefined ? [finalScenario] : scenarios).flatMap(scenario =>
-        getAuditResources(scenario.cluster, this.#webhooks),
+        getAuditResources(scenario.cluster, this.#webhookNames),
       ),
     ]
-    const byName = new Map(native.map(info => [resourceName(info), info]))
+    const byName = new Map(nativeResources.map(info => [resourceName(info), info]))
     const rules = scenarios.flatMap(({ engines }) => engines.rules)
     const engineOnly = getEngineResources(cluster, rules).filter(info => !byName.has(resourceName(info)))
     for (const info of engineOnly) byName.set(resourceName(info), info)
@@ -140,7 +140,8 @@ export class AuditRun {
     for (const { engines } of scenarios) this.#engineTally.addGaps(engines.gaps)
     const podSecurityChanges = this.#config.review?.changes.flatMap(change => getLevelChange(change) ?? [])
     for (const { object, info, native, engines } of results) {
-      if (podSecurityChanges === undefined) this.#count(object, info, native, engines, scenarios[0].engines)
+      if (podSecurityChanges === undefined)
+        this.#tallyResults(object, info, native, engines, scenarios[0].engines)
       else {
         const items = [native, engines].flatMap(([before, after]) =>
           before && after ? compareResults(before, after) : [],
@@ -167,7 +168,7 @@ export class AuditRun {
     return this.#engineTally.notEvaluatedFor(object)
   }
 
-  #count(
+  #tallyResults(
     object: KubeObject,
     info: ResourceInfo,
     native: readonly ObjectAuditResult[],
@@ -177,7 +178,7 @@ export class AuditRun {
     const add = (
       tally: Pick<AuditTally, 'add' | 'findings'>,
       results: readonly ObjectAuditResult[],
-      objects: number,
+      objectCount: number,
     ): void => {
       const [before = [], after] = results.map(({ findings }) => findings)
       const newFindings = (after === undefined ? before : compareFindings(before, after)).map(item =>
@@ -186,7 +187,7 @@ export class AuditRun {
       const previousCount = tally.findings.length
       tally.add(
         maskTexts(newFindings, [object]),
-        objects,
+        objectCount,
         results.reduce((sum, { evaluations }) => sum + evaluations, 0),
       )
       this.#findings.push(...tally.findings.slice(previousCount))
@@ -226,40 +227,42 @@ export class AuditRun {
     const common = { user, isCancelled: this.#isCancelled }
     const options = {
       ...common,
-      compiled: this.#compiled,
-      webhooks: this.#webhooks,
+      compiled: this.#compiledPolicies,
+      webhooks: this.#webhookNames,
       isExhaustive: review !== undefined,
     }
-    const written = [
+    const changedObjects = [
       ...(draft ?? []),
       ...(review?.changes.flatMap(({ before, after }) => after ?? before ?? []) ?? []),
     ]
     // Kyverno and Gatekeeper can generate native policies, which would be outdated after a change to the
     // source policy. Skip them and evaluate the source.
-    const outdated = written.some(isEngineObject) ? getGeneratedPolicies(cluster) : new Set<string>()
+    const outdatedPolicies = changedObjects.some(isEngineObject)
+      ? getGeneratedPolicies(cluster)
+      : new Set<string>()
     const isSelected = this.#createPolicyFilter()
     const createScenario = (state: ClusterState): Scenario => {
       const filtered = withPolicies(
         state,
-        ({ kind, metadata: { name } }) => isSelected(name) && !outdated.has(`${kind}/${name}`),
+        ({ kind, metadata: { name } }) => isSelected(name) && !outdatedPolicies.has(`${kind}/${name}`),
       )
       const engines = new EngineAuditor(filtered, { ...common, rego, isSelected, isComparison })
       return { cluster: filtered, auditor: new Auditor(filtered, options), engines }
     }
     if (!isComparison) return [createScenario(cluster)]
-    const extendedCluster = withEngineKinds(cluster, written)
+    const extendedCluster = withEngineKinds(cluster, changedObjects)
     return [
       createScenario(cluster),
       createScenario(
         review === undefined
-          ? withDraft(extendedCluster, written)
+          ? withDraft(extendedCluster, changedObjects)
           : withChanges(extendedCluster, review.changes),
       ),
     ]
   }
 
   /** Names of the webhook configurations in the draft or review. */
-  get #webhooks(): ReadonlySet<string> {
+  get #webhookNames(): ReadonlySet<string> {
     if (this.#config.review !== undefined) return new Set(this.#config.review.webhooks)
     const configurations = (this.#config.draft ?? []).filter(({ kind }) =>
       kind.endsWith('WebhookConfiguration'),
@@ -289,7 +292,7 @@ export class AuditRun {
       isWaiting: this.#isWaiting(dependencies),
       resources: this.#resources,
       engineResources: this.#engineResources,
-      policies: this.#policyCount,
+      policyCount: this.#policyCount,
       engines: this.#engineTally.result(),
       engineNames: this.#engineNames,
       queries: [],

@@ -70,7 +70,11 @@ it('treats a namespace as missing only if it is not found, not if it is forbidde
       throw new AppError({ kind: name === 'forbidden' ? 'denied' : 'gone', message: name })
     },
   } as unknown as ApiClient
-  const missing = await findMissingNamespaces(api, ['existing', 'forbidden', 'missing'], new AbortController().signal)
+  const missing = await findMissingNamespaces(
+    api,
+    ['existing', 'forbidden', 'missing'],
+    new AbortController().signal,
+  )
   expect(missing).toEqual(['missing'])
   expect(() => throwIfNamespacesMissing(missing)).toThrow('Namespace not found: “missing”.')
   expect(() => throwIfNamespacesMissing([])).not.toThrow()

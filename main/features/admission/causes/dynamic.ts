@@ -15,8 +15,8 @@ export function findPolicyCause(denial: Denial, sources: Sources): DenialCause {
   const policy = itemsOf(policies).find(({ metadata }) => metadata.name === name)
   const subject = `${kind} ${name}`
   if (policy === undefined) return toLookupResult(subject, [policies], [])
-  const idOf = (object: string): string =>
-    object === '' ? '' : `${phase === 'mutatingPolicy' ? 'mutating' : 'validating'}/${object}`
+  const idOf = (objectName: string): string =>
+    objectName === '' ? '' : `${phase === 'mutatingPolicy' ? 'mutating' : 'validating'}/${objectName}`
   const misconfiguredPart = /^failedtoconfigure(binding|policy)/.exec(denial.message.replaceAll(' ', ''))?.[1]
   const rules = matchRules(policy, denial.message)
   const titles = formatNameList(rules.map(({ title }) => title))

@@ -22,7 +22,7 @@ const sources = {
   },
 } as unknown as Sources
 
-const selections = (text: string): readonly string[] =>
+const findSelections = (text: string): readonly string[] =>
   createCauseReader(text, '')(sources, {
     read: () => ({ lists: [], revisions: [] }),
   }).flatMap(({ targets }) =>
@@ -101,5 +101,5 @@ test.each([
   ['an unknown constraint', webhookDenial('validation.gatekeeper.sh', '[deleted] No.'), ['webhook']],
   ['a failed call', 'failed calling webhook "validation.gatekeeper.sh": [prod-labels] timeout', ['webhook']],
 ])('finds the cause for %s', (_, text, expected) => {
-  expect(selections(text)).toEqual(expected)
+  expect(findSelections(text)).toEqual(expected)
 })

@@ -13,8 +13,8 @@ export interface RevisionReader {
 }
 type Revisions = { readonly lists: readonly ObjectListState[]; readonly revisions: readonly HelmRevision[] }
 
-const crds = { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' }
-const apiServices = { group: 'apiregistration.k8s.io', kind: 'APIService' }
+const crdKind = { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' }
+const apiServiceKind = { group: 'apiregistration.k8s.io', kind: 'APIService' }
 
 /**
  * Finds the cause of a conversion, discovery, timeout or Helm error. Returns null for an admission denial.
@@ -25,7 +25,7 @@ export function findFailureCause(
   releases: RevisionReader,
 ): DenialCause | null {
   const { failure } = denial.attribution
-  const find = ({ group, kind }: typeof crds, namePattern: string, detail: string): DenialCause => {
+  const findByName = ({ group, kind }: typeof crdKind, namePattern: string, detail: string): DenialCause => {
     const list = sources.readKind(group, kind, { format: 'metadata' })
     const resource = { group, version: 'v1', resource: `${kind.toLowerCase()}s` }
     const targets = itemsOf(list)
@@ -43,14 +43,18 @@ export function findFailureCause(
         resource => resource.group === group && resource.kind === kind,
       )
       const detail = joinDetails('Conversion webhook failed', getShortMessage(denial))
-      return find(crds, `${info?.resource ?? kind}.${group}`, detail)
+      return findByName(crdKind, `${info?.resource ?? kind}.${group}`, detail)
     }
     case 'storedVersions': {
       const detail = `Objects may still be stored as ${failure.version}. Migrate them and remove the version from status.storedVersions first.`
-      return find(crds, failure.crd, detail)
+      return findByName(crdKind, failure.crd, detail)
     }
     case 'discovery':
-      return find(apiServices, `${failure.version || '*'}.${failure.group}`, 'The API was unavailable.')
+      return findByName(
+        apiServiceKind,
+        `${failure.version || '*'}.${failure.group}`,
+        'The API was unavailable.',
+      )
     case 'timeout':
       return findTimeoutCause(sources)
     default:
@@ -69,12 +73,12 @@ function findReleaseCause(
   const hasStatus = (status: string): boolean => api !== '' || statusPattern.test(status)
   const { lists, revisions } = releases.read(sources, { namespace, hasStatus })
   const text = message.replace(/[\s\\]/g, '')
-  const matches = ({ name, description, apis }: HelmRevision): boolean => {
+  const matchesFailure = ({ name, description, apis }: HelmRevision): boolean => {
     if (failure?.type !== 'helmFailed') return api === '' || apis.includes(api)
     const error = description.replace(/^\w+ "[^"]*" failed: |[\s\\]/g, '').slice(0, 200)
     return text.startsWith(`"${name}"`) || (error !== '' && text.includes(error))
   }
-  const targets = revisions.filter(matches).map(
+  const targets = revisions.filter(matchesFailure).map(
     ({ namespace, name, status, upgradeBlocker, description }): CauseTarget => ({
       type: 'release',
       title: `Helm release ${namespace}/${name}`,

@@ -7,7 +7,7 @@ import { ObservedCalls } from '../health/calls.ts'
 import { CertificateProber, type OpenPort } from '../health/certificateProber.ts'
 import { ServingCertificates } from '../health/serving.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
-import { Trials } from './trials.ts'
+import { SampleRunner } from './trials.ts'
 
 const notProbedNote =
   'Serving certificates were read from Secrets. The certificates that the webhooks actually present were not checked.'
@@ -16,11 +16,11 @@ const notCheckedNote =
 
 /**
  * Loads data that the admission checks need but cannot watch: webhook call metrics, CEL evaluations on sample
- * objects (`trials`) and, with the user's consent, serving certificates.
+ * objects and, with the user's consent, serving certificates.
  */
 export class BackgroundSources {
   readonly calls: ObservedCalls
-  readonly trials: Trials
+  readonly sampleRuns: SampleRunner
   readonly #api: ApiClient
   readonly #clock: Clock
   readonly #onChange: () => void
@@ -31,7 +31,7 @@ export class BackgroundSources {
   constructor(api: ApiClient, worker: AdmissionWorker, clock: Clock, onChange: () => void) {
     const { calls, release } = ObservedCalls.acquire(api, clock, onChange)
     this.calls = calls
-    this.trials = new Trials(api, worker, clock, onChange)
+    this.sampleRuns = new SampleRunner(api, worker, clock, onChange)
     this.#api = api
     this.#clock = clock
     this.#onChange = onChange
@@ -58,7 +58,7 @@ export class BackgroundSources {
       ),
     )
     this.#prober?.update(webhooks)
-    this.trials.update(input)
+    this.sampleRuns.update(input)
   }
 
   getServingCertificate(entry: WebhookEntry): ServingCertificate {
@@ -69,7 +69,7 @@ export class BackgroundSources {
     return stored?.state === 'known' ? stored : (presented ?? stored ?? { state: 'notChecked' })
   }
 
-  get loading(): number {
+  get pendingCount(): number {
     const { metricsPoller, warnings } = this.calls
     const pendingCerts = (this.#secretCerts?.pendingCount ?? 0) + (this.#prober?.pendingCount ?? 0)
     return Number(metricsPoller.status.state === 'notRead') + Number(!warnings.isLoaded) + pendingCerts
@@ -77,11 +77,11 @@ export class BackgroundSources {
 
   get notes(): readonly string[] {
     const certNotes = this.#prober?.notes ?? [this.#secretCerts === null ? notCheckedNote : notProbedNote]
-    return [...certNotes, this.calls.warnings.gap, ...this.trials.notes].filter(note => note !== '')
+    return [...certNotes, this.calls.warnings.gap, ...this.sampleRuns.notes].filter(note => note !== '')
   }
 
   close(): void {
     this.#release()
-    for (const source of [this.trials, this.#secretCerts, this.#prober]) source?.close()
+    for (const source of [this.sampleRuns, this.#secretCerts, this.#prober]) source?.close()
   }
 }

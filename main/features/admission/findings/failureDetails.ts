@@ -34,17 +34,17 @@ export function findFailingService(findings: readonly Finding[]): LinkedObject |
   return service && { ...toLinkedObject(service), ...(finding?.id === 'service-missing' && { ref: null }) }
 }
 
-export function matchesAnything({ namespaces, clusterScopedKinds }: Reach): boolean {
-  return namespaces?.length !== 0 || clusterScopedKinds
+export function matchesAnything({ namespaces, hasClusterKinds }: Reach): boolean {
+  return namespaces?.length !== 0 || hasClusterKinds
 }
 
 /** Returns null if all namespaces are affected or the namespaces are unknown. */
 export function getAffectedNamespaces({
-  namespacedKinds,
-  everyNamespace,
+  hasNamespacedKinds,
+  isAllNamespaces,
   namespaces,
 }: Reach): readonly string[] | null {
-  return namespacedKinds ? (everyNamespace ? null : namespaces) : []
+  return hasNamespacedKinds ? (isAllNamespaces ? null : namespaces) : []
 }
 
 /** For example `Ingress changes are blocked in all namespaces`. */
@@ -69,6 +69,6 @@ export function formatBlockedTitle(
     : formatNameList([...new Set(kinds)], 3)
   const title = `${reach.isNarrowed ? 'Some ' : ''}${subject} ${isDeletion ? 'deletions' : 'changes'} are blocked`
   if (subject === 'Namespace' || namespaces?.length === 0) return title
-  if (namespaces === null) return reach.everyNamespace ? `${title} in all namespaces` : title
+  if (namespaces === null) return reach.isAllNamespaces ? `${title} in all namespaces` : title
   return `${title} in ${namespaces.length > 2 ? pluralize(namespaces.length, 'namespace') : formatNameList(namespaces)}`
 }

@@ -35,17 +35,17 @@ export function getAdmissionFailures(view: FindingsView, input: CheckInput): Fai
     failures.push(...findingFailures)
     if (findingFailures.length === 0 && finding.severity !== 'info') riskCount++
   }
-  const { sources, metrics, trials, engineGaps = [] } = view
+  const { sources, metrics, sampleRuns, engineGaps = [] } = view
   const needsMetrics =
     !input.sources.served.isPartial && view.webhooks.some(({ status }) => status === 'notVerified')
   return {
     failures,
-    risks: riskCount,
-    complete: view.loading === 0 && trials.done === trials.total,
+    riskCount,
+    complete: view.pendingCount === 0 && sampleRuns.done === sampleRuns.total,
     unreadable: [
       ...findUnverifiedWebhooks(input),
       ...sources.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
-      ...(view.loading > 0
+      ...(view.pendingCount > 0
         ? []
         : view.omitted > 0
           ? ['There are too many findings to check them all.']

@@ -3,14 +3,14 @@ import { itemsOf, type KubeObject, type ObjectQuery } from '#shared/kube/index.t
 import { ExpressionCache } from '#shared/policy/findings/cache.ts'
 import { toSerializable } from '#shared/policy/findings/expressions.ts'
 import { matchesConditions } from '#shared/policy/findings/probeConditions.ts'
-import { ExpressionTrial } from '#shared/policy/findings/trials.ts'
+import { SampleEvaluator } from '#shared/policy/findings/trials.ts'
 import type { ClusterStateStore } from '../trace/stateStore.ts'
 import {
   type FindingJob,
   type FindingJobResults,
   maxSamplesPerKind,
+  type SampleRunResults,
   sampleQuery,
-  type TrialResults,
 } from './messages.ts'
 
 /** Time limit for evaluating one object. */
@@ -40,25 +40,25 @@ export function runFindingJob(
 function evaluateSamples(
   job: Extract<FindingJob, { type: 'evaluateSamples' }>,
   store: ClusterStateStore,
-): TrialResults {
+): SampleRunResults {
   const { owner, matchers, params, samples } = job
   const compiled = expressions.compileTexts(job.texts, job.minor)
   const getFieldRef = (field: string) => ({ ...owner, field: `${owner.field ?? ''}${field}` })
-  const trial = new ExpressionTrial({ getFieldRef, compiled, matchers, params })
+  const sampleRun = new SampleEvaluator({ getFieldRef, compiled, matchers, params })
   const namespaces = new Map(itemsOf(store.objects(namespaceQuery)).map(item => [item.metadata.name, item]))
   const deadline = performance.now() + totalTimeoutMs
   for (const { info, namespace } of samples) {
     for (const object of itemsOf(store.objects(sampleQuery(info, namespace))).slice(0, maxSamplesPerKind)) {
       const start = performance.now()
-      if (start > deadline) return { trials: trial.results, skipped: trial.skipped }
+      if (start > deadline) return { sampleRuns: sampleRun.results, skipped: sampleRun.skippedCount }
       const objectDeadline = start + objectTimeoutMs
-      trial.add(
+      sampleRun.add(
         { object, info, namespace: namespaceOf(object, namespaces) },
         () => performance.now() > objectDeadline,
       )
     }
   }
-  return { trials: trial.results, skipped: trial.skipped }
+  return { sampleRuns: sampleRun.results, skipped: sampleRun.skippedCount }
 }
 
 function namespaceOf(object: KubeObject, namespaces: ReadonlyMap<string, KubeObject>): KubeObject | null {

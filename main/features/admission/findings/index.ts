@@ -8,7 +8,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import { CrdSummaryWatch, LiveView, type LiveViewOptions, type Sources } from '#main/cluster/live/index.ts'
 import { diagnosisSlicer } from '#main/cluster/watch/index.ts'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
-import type { FailureReport, FindingsView, OpenState } from '#shared/ipc/index.ts'
+import type { FailureReport, FindingsView, StreamSource } from '#shared/ipc/index.ts'
 import { minorOf } from '#shared/kube/index.ts'
 import type { OpenPort } from '../health/certificateProber.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
@@ -42,7 +42,7 @@ const debounceMs = 300
 
 export function openFindings(
   options: FindingsOptions,
-): OpenState<FindingsOptIns, { readonly view: FindingsView; readonly report: FailureReport }> {
+): StreamSource<FindingsOptIns, { readonly view: FindingsView; readonly report: FailureReport }> {
   const { api, clock, worker, decode, wrapSources, secretReadOptIns, serverProbeOptIns } = options
   const liveView = new LiveView({ ...options, debounceMs })
   const expressions = liveView.register(new WorkerExpressions(worker, liveView.onChange))
@@ -59,20 +59,21 @@ export function openFindings(
     await diagnosisSlicer.pause()
     const minor = minorOf(api.session.state.get().serverVersion)
     const before = {
-      pendingCount: background.loading,
-      done: background.trials.progress.done,
+      pendingCount: background.pendingCount,
+      done: background.sampleRuns.progress.done,
       completedJobs: expressions.completedJobs,
     }
     const { checkInput, ...result } = await diagnosisSlicer.run(
-      computeFindings(wrapSources(crds.apply(sources)), { decode, expressions, minor }, background),
+      computeFindings(wrapSources(crds.wrapSources(sources)), { decode, expressions, minor }, background),
     )
-    const { done, total } = background.trials.progress
+    const { done, total } = background.sampleRuns.progress
     const { metrics, status } = background.calls.metricsPoller
     const view: FindingsView = {
       ...result,
       // Stay in the loading state if data arrived while the checks were running.
-      loading: result.loading || before.pendingCount || expressions.completedJobs - before.completedJobs,
-      trials: { total, done: Math.min(done, before.done) },
+      pendingCount:
+        result.pendingCount || before.pendingCount || expressions.completedJobs - before.completedJobs,
+      sampleRuns: { total, done: Math.min(done, before.done) },
       readSecrets: secretReadOptIns.has(api),
       probeServers: serverProbeOptIns.has(api),
       webhooks: checkInput.health,

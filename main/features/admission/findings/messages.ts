@@ -2,7 +2,7 @@ import type { FindingObject } from '#shared/admission/findings/types.ts'
 import type { ObjectQuery, ResourceInfo } from '#shared/kube/index.ts'
 import type { ExpressionSet, ExpressionTexts } from '#shared/policy/findings/expressions.ts'
 import type { Probe } from '#shared/policy/findings/probedRequest.ts'
-import type { Trial, TrialSubject } from '#shared/policy/findings/trials.ts'
+import type { ExpressionOwner, SampleRun } from '#shared/policy/findings/trials.ts'
 
 /** Worker jobs that compile or evaluate CEL expressions for the findings checks. */
 export type FindingJob =
@@ -19,7 +19,7 @@ export type FindingJob =
       readonly minor: number
       /** The policy or webhook. Its `field` is the prefix of each expression's field path. */
       readonly owner: FindingObject
-      readonly matchers: TrialSubject['matchers']
+      readonly matchers: ExpressionOwner['matchers']
       readonly params: unknown
       /** Kinds whose sample objects were sent to the worker, along with their namespaces. */
       readonly samples: readonly Sample[]
@@ -39,8 +39,8 @@ export function sampleQuery({ group, version, kind }: ResourceInfo, namespace = 
   return { group, version, kind, namespace, name: '' }
 }
 
-export interface TrialResults {
-  readonly trials: readonly Trial[]
+export interface SampleRunResults {
+  readonly sampleRuns: readonly SampleRun[]
   /** Number of objects skipped because their namespace is unknown. */
   readonly skipped: number
 }
@@ -48,5 +48,5 @@ export interface TrialResults {
 export interface FindingJobResults {
   readonly compile: ExpressionSet
   readonly matchConditions: boolean
-  readonly evaluateSamples: TrialResults
+  readonly evaluateSamples: SampleRunResults
 }

@@ -23,7 +23,7 @@ export interface CheckOptions {
 
 export type FindingsResult = Pick<
   FindingsView,
-  'findings' | 'omitted' | 'sources' | 'notes' | 'engineGaps' | 'engines' | 'loading'
+  'findings' | 'omitted' | 'sources' | 'notes' | 'engineGaps' | 'engines' | 'pendingCount'
 > & { readonly checkInput: CheckInput }
 
 /**
@@ -43,9 +43,10 @@ export function* computeFindings(
   const apiServices = isFullCheck ? sources.readKind('apiregistration.k8s.io', 'APIService') : notRequested
   const policies = policySnapshot(sources)
   const webhooks = readWebhookSnapshot(sources, options.decode)
-  const unreadable: SourceNote[] = []
+  const unreadableNotes: SourceNote[] = []
   const trackUnreadable = (kind: string, list: ObjectListState): ObjectListState => {
-    if (list.state === 'unreadable' && !isNotInSnapshot(list.error)) unreadable.push(toSourceNote(kind, list))
+    if (list.state === 'unreadable' && !isNotInSnapshot(list.error))
+      unreadableNotes.push(toSourceNote(kind, list))
     return list
   }
   const input: FindingSources = {
@@ -63,7 +64,7 @@ export function* computeFindings(
     apiServices,
     ...(isFullCheck && { engines: readEngineSnapshot(sources).state }),
     expressions: options.expressions,
-    trials: background?.trials.results ?? [],
+    sampleRuns: background?.sampleRuns.results ?? [],
     serving: entry => background?.getServingCertificate(entry) ?? { state: 'notChecked' },
     calls: background?.calls,
   }
@@ -72,16 +73,21 @@ export function* computeFindings(
   const { checkInput } = result
   yield
   yield background?.update(checkInput)
-  const backends = isFullCheck
+  const backendNotes = isFullCheck
     ? [toSourceNote('CustomResourceDefinition', crds), toSourceNote('APIService', apiServices)]
     : []
-  const notes = [...checkInput.webhooks.sources, ...checkInput.policies.sources, ...unreadable, ...backends]
+  const notes = [
+    ...checkInput.webhooks.sources,
+    ...checkInput.policies.sources,
+    ...unreadableNotes,
+    ...backendNotes,
+  ]
   return {
     ...result,
     engines: isFullCheck ? yield* findEngines(sources, input) : [],
     sources: [...new Map(notes.map(note => [note.kind, note])).values()],
     notes: [...(background?.notes ?? []), ...result.notes].slice(0, maxNotes),
-    loading: countLoading() + (background?.loading ?? 0) + options.expressions.pending,
+    pendingCount: countLoading() + (background?.pendingCount ?? 0) + options.expressions.pending,
   }
 }
 
@@ -91,15 +97,15 @@ const notRequested: ObjectListState = { state: 'loading' }
 /** Wraps `sources` to count the reads that are still loading. */
 function trackLoading(sources: Sources): { readonly sources: Sources; readonly countLoading: () => number } {
   let loadingCount = 0
-  const count = (list: ObjectListState): ObjectListState => {
+  const track = (list: ObjectListState): ObjectListState => {
     if (list.state === 'loading') loadingCount += 1
     return list
   }
   return {
     sources: {
       ...sources,
-      read: query => count(sources.read(query)),
-      readKind: (group, kind, options) => count(sources.readKind(group, kind, options)),
+      read: query => track(sources.read(query)),
+      readKind: (group, kind, options) => track(sources.readKind(group, kind, options)),
     },
     countLoading: () => loadingCount,
   }
@@ -108,11 +114,11 @@ function trackLoading(sources: Sources): { readonly sources: Sources; readonly c
 const maxNotes = 100
 
 function findEngines(sources: Sources, input: FindingSources): Steps<readonly Engine[]> {
-  const kinds = [input.configurations, input.policies, input.bindings].flatMap(byPhase =>
+  const lists = [input.configurations, input.policies, input.bindings].flatMap(byPhase =>
     Object.values(byPhase),
   )
   return detectEngines({
-    objects: kinds.flatMap(itemsOf),
+    objects: lists.flatMap(itemsOf),
     served: sources.served,
     read: info => sources.read({ info, format: 'metadata' }),
   })

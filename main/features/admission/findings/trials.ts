@@ -12,13 +12,13 @@ import {
   getPolicyExpressions,
   getWebhookExpressions,
 } from '#shared/policy/findings/expressions.ts'
-import type { Trial, TrialSubject } from '#shared/policy/findings/trials.ts'
+import type { ExpressionOwner, SampleRun } from '#shared/policy/findings/trials.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { newStateKey, objectKey, objectQueryKey } from '../trace/keys.ts'
 import type { StateUpdate } from '../trace/messages.ts'
 import { batchSize, createBatchRunner, type RunBatched } from './batches.ts'
-import { maxSamplesPerKind, type Sample, sampleQuery, type TrialResults } from './messages.ts'
+import { maxSamplesPerKind, type Sample, type SampleRunResults, sampleQuery } from './messages.ts'
 
 /** Expressions that read `namespaceObject` are skipped for objects in namespaces beyond this limit. */
 const maxNamespaces = 1000
@@ -33,29 +33,29 @@ const jobTimeoutMs = 10_000
 /** One sample list is refreshed per interval, subject to the request budget. */
 const refreshMs = 120_000
 
-interface Outcome extends TrialResults {
+interface Outcome extends SampleRunResults {
   isCurrent: boolean
   readonly isTimedOut: boolean
 }
 
-const emptyResults: TrialResults = { trials: [], skipped: 0 }
+const emptyResults: SampleRunResults = { sampleRuns: [], skipped: 0 }
 
-interface TrialTask {
+interface SampleRunTask {
   readonly key: string
   readonly texts: ExpressionTexts
   readonly minor: number
   readonly owner: FindingObject
-  readonly matchers: TrialSubject['matchers']
+  readonly matchers: ExpressionOwner['matchers']
   readonly param: ObjectRef | null
   readonly paramKey: string
   readonly samples: readonly Sample[]
 }
 
 /**
- * Runs trials. A trial evaluates the CEL expressions of one policy or webhook against a sample of existing
- * objects, to find runtime errors. Trials run in a worker, and the samples are refreshed periodically.
+ * Evaluates the CEL expressions of each policy and webhook against a sample of existing objects, to find
+ * runtime errors. Evaluation runs in a worker, and the samples are refreshed periodically.
  */
-export class Trials {
+export class SampleRunner {
   readonly #api: ApiClient
   readonly #worker: AdmissionWorker
   readonly #send: RunBatched
@@ -70,7 +70,7 @@ export class Trials {
   #timer: Timer
   #sentLists = new Map<string, readonly KubeObject[]>()
   #sentGeneration = 0
-  #tasks: readonly TrialTask[] = []
+  #tasks: readonly SampleRunTask[] = []
   #isRunning = false
 
   constructor(api: ApiClient, worker: AdmissionWorker, clock: Clock, onChange: () => void) {
@@ -91,8 +91,8 @@ export class Trials {
     if (!this.#isRunning) void this.#run()
   }
 
-  get results(): readonly Trial[] {
-    return [...this.#results.values()].flatMap(({ trials }) => trials)
+  get results(): readonly SampleRun[] {
+    return [...this.#results.values()].flatMap(({ sampleRuns }) => sampleRuns)
   }
 
   get progress(): { readonly done: number; readonly total: number } {
@@ -105,17 +105,17 @@ export class Trials {
   /** User-facing notes about skipped evaluations. */
   get notes(): readonly string[] {
     const outcomes = [...this.#results.values()]
-    const skipped = outcomes.reduce((sum, item) => sum + item.skipped, 0)
-    const timedOut = outcomes.filter(item => item.isTimedOut).length
+    const skippedCount = outcomes.reduce((sum, item) => sum + item.skipped, 0)
+    const timedOutCount = outcomes.filter(item => item.isTimedOut).length
     return [
-      ...(skipped > 0
+      ...(skippedCount > 0
         ? [
-            `Expressions that read namespaceObject were not tested on ${pluralize(skipped, 'object', 'objects')} because the namespace could not be loaded.`,
+            `Expressions that read namespaceObject were not tested on ${pluralize(skippedCount, 'object', 'objects')} because the namespace could not be loaded.`,
           ]
         : []),
-      ...(timedOut > 0
+      ...(timedOutCount > 0
         ? [
-            `Timed out testing the expressions of ${pluralize(timedOut, 'policy or webhook', 'policies and webhooks')}.`,
+            `Timed out testing the expressions of ${pluralize(timedOutCount, 'policy or webhook', 'policies and webhooks')}.`,
           ]
         : []),
     ]
@@ -127,18 +127,19 @@ export class Trials {
     this.#worker.releaseState(this.#stateKey)
   }
 
-  #nextBatch(): readonly TrialTask[] {
+  #nextBatch(): readonly SampleRunTask[] {
     return this.#tasks.filter(({ key }) => this.#results.get(key)?.isCurrent !== true).slice(0, batchSize)
   }
 
-  /** Drops the oldest list, and repeats the trials that use it. */
+  /** Drops the oldest list, and repeats the runs that use it. */
   #scheduleRefresh(): Timer {
     return getRequestBudget(this.#api.session, this.#clock).after(refreshMs, 1, () => {
-      const [oldest = ''] = this.#lists.keys()
-      this.#lists.delete(oldest)
+      const [oldestKey = ''] = this.#lists.keys()
+      this.#lists.delete(oldestKey)
       for (const { key, samples } of this.#tasks) {
         const result = this.#results.get(key)
-        if (result !== undefined && samples.some(sample => keyOf(sample) === oldest)) result.isCurrent = false
+        if (result !== undefined && samples.some(sample => keyOf(sample) === oldestKey))
+          result.isCurrent = false
       }
       this.#timer = this.#scheduleRefresh()
       if (!this.#isRunning) void this.#run()
@@ -166,7 +167,7 @@ export class Trials {
   }
 
   /** Returns null if the worker timed out or failed. */
-  async #evaluate(task: TrialTask): Promise<TrialResults | null> {
+  async #evaluate(task: SampleRunTask): Promise<SampleRunResults | null> {
     const params = await this.#loadParameter(task)
     if (params === undefined) return emptyResults
     const namespaces = this.#api.findKind('', 'Namespace')
@@ -192,7 +193,7 @@ export class Trials {
   }
 
   /** Returns null if the task has no parameter, or undefined if the parameter cannot be loaded. */
-  async #loadParameter({ param, paramKey }: TrialTask): Promise<KubeObject | null | undefined> {
+  async #loadParameter({ param, paramKey }: SampleRunTask): Promise<KubeObject | null | undefined> {
     if (param === null) return null
     // Never read Secret values in the background.
     if (param.resource.resource === 'secrets') return undefined
@@ -253,14 +254,14 @@ function keyOf({ info, namespace }: Sample): string {
  * contain none of their objects.
  */
 function selectSamples(infos: readonly ResourceInfo[], reach: BindingEntry['reach']): readonly Sample[] {
-  const selected = reach?.everyNamespace === false ? reach.namespaces : null
+  const selected = reach?.isAllNamespaces === false ? reach.namespaces : null
   const isNarrow = selected !== null && selected.length <= maxSampledNamespaces
   return infos.flatMap(info =>
     (info.namespaced && isNarrow ? selected : ['']).map(namespace => ({ info, namespace })),
   )
 }
 
-function createTasks(input: CheckInput): readonly TrialTask[] {
+function createTasks(input: CheckInput): readonly SampleRunTask[] {
   const { minor, served } = input.sources
   const policies = input.policies.policies.flatMap(entry => {
     if (entry.policy.flavor === 'mutating' && entry.policy.matchConditions.length === 0) return []

@@ -24,22 +24,22 @@ export function findWebhookFailures(
   view: FindingsView,
   input: CheckInput,
 ): { readonly failures: readonly Failure[]; readonly covered: ReadonlySet<Finding> } {
-  const failing = new Map(
+  const failingById = new Map(
     view.webhooks.filter(({ status }) => status === 'failing').map(item => [item.id, item]),
   )
   const covered = new Set<Finding>()
   const errors = view.findings.filter(({ id }) => callErrorPattern.test(id))
   const bypasses = view.findings.filter(({ id }) => id === 'engine-fails-open')
   const failures = input.webhooks.webhooks.flatMap(entry => {
-    const health = failing.get(entry.id)
+    const health = failingById.get(entry.id)
     if (health === undefined || entry.webhook.rules.length === 0 || !matchesAnything(entry.reach)) return []
     const { kind, ref, field = '' } = webhookRef(entry)
     const isAboutWebhook = ({ objects }: Finding): boolean =>
       objects.some(item => item.kind === kind && item.ref.name === ref.name && item.field?.startsWith(field))
-    const [ownErrors, bypassed] = [errors.filter(isAboutWebhook), bypasses.filter(isAboutWebhook)]
-    for (const finding of [...ownErrors, ...bypassed]) covered.add(finding)
+    const [callErrors, bypassed] = [errors.filter(isAboutWebhook), bypasses.filter(isAboutWebhook)]
+    for (const finding of [...callErrors, ...bypassed]) covered.add(finding)
     const policies = bypassed.flatMap(({ objects }) => objects.slice(0, 1).map(toLinkedObject))
-    return [toWebhookFailure(entry, health, ownErrors, policies, input)]
+    return [toWebhookFailure(entry, health, callErrors, policies, input)]
   })
   return { failures, covered }
 }
@@ -48,7 +48,7 @@ function toWebhookFailure(
   entry: WebhookEntry,
   { reason, observedAt }: WebhookHealth,
   findings: readonly Finding[],
-  bypassed: readonly LinkedObject[],
+  bypassedPolicies: readonly LinkedObject[],
   input: CheckInput,
 ): Failure {
   const { webhook, reach, path, bundle } = entry
@@ -56,9 +56,9 @@ function toWebhookFailure(
   const isBlocking = webhook.failurePolicy.value !== 'Ignore'
   const namespaces = getAffectedNamespaces(reach)
   const subject =
-    bypassed.length === 0
+    bypassedPolicies.length === 0
       ? `Webhook ${webhook.name} is`
-      : pluralize(bypassed.length, 'enforcing policy is', 'enforcing policies are')
+      : pluralize(bypassedPolicies.length, 'enforcing policy is', 'enforcing policies are')
   return {
     ...base,
     // Webhooks with the same Service and CA share an ID, so that they are reported as one problem.
@@ -74,7 +74,7 @@ function toWebhookFailure(
     errorKey: `webhook|${webhook.name}`,
     dependency: findFailingService(findings),
     service: observedAt ? path.service && toLinkedObject({ kind: 'Service', ref: path.service.ref }) : null,
-    affected: bypassed,
+    affected: bypassedPolicies,
     namespaces,
   }
 }

@@ -45,20 +45,24 @@ it('returns empty results while jobs are pending, and deduplicates jobs', async 
   expect(expressions.pending).toBe(2)
   await idle
   expect(expressions.matchesProbe(webhook('object.metadata.name == "x"'), probe, 36)).toBe(true)
-  const [first, second, third] = expressions.compileWebhook(hook, 36).expressions
-  expect(first).toMatchObject({ field: 'matchConditions[0].expression', constant: true })
-  expect(second?.compiled).toMatchObject({ issues: [], expr: { kind: 'call' } })
-  expect([third?.compiled.issues.length, third?.compiled.message]).toEqual([1, expect.any(String)])
+  const [constant, comparison, invalid] = expressions.compileWebhook(hook, 36).expressions
+  expect(constant).toMatchObject({ field: 'matchConditions[0].expression', constant: true })
+  expect(comparison?.compiled).toMatchObject({ issues: [], expr: { kind: 'call' } })
+  expect([invalid?.compiled.issues.length, invalid?.compiled.message]).toEqual([1, expect.any(String)])
 }, 120_000)
 
 it('does not block the main thread on expensive expressions, and reports those it skips', async () => {
   const { expressions, idle } = setUp()
   const nested = `${'[1,2,3,4,5,6,7,8,9,10].all(a,'.repeat(10)}true${')'.repeat(10)}`
-  const expensive = webhook('"a".matches("(a+)+$")', nested, `${'('.repeat(20_000)}1${')'.repeat(20_000)}`)
+  const expensiveWebhook = webhook(
+    '"a".matches("(a+)+$")',
+    nested,
+    `${'('.repeat(20_000)}1${')'.repeat(20_000)}`,
+  )
   const start = performance.now()
-  expressions.compileWebhook(expensive, 36)
+  expressions.compileWebhook(expensiveWebhook, 36)
   reportBudget('findings.expressions', performance.now() - start, 'ms', 200)
   await idle
-  const { tooLong, expressions: list } = expressions.compileWebhook(expensive, 36)
-  expect(tooLong.length + list.length).toBe(3)
+  const { skippedFields, expressions: list } = expressions.compileWebhook(expensiveWebhook, 36)
+  expect(skippedFields.length + list.length).toBe(3)
 }, 120_000)

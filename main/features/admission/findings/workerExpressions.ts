@@ -19,7 +19,7 @@ const maxCacheEntries = 20_000
 /** Minimum interval between change notifications while jobs are pending. */
 const notifyIntervalMs = 2000
 const stateKey = 'expressions'
-const noExpressions: ExpressionSet = { expressions: [], tooLong: [] }
+const noExpressions: ExpressionSet = { expressions: [], skippedFields: [] }
 
 /**
  * Compiles and evaluates expressions in a worker, since cluster-supplied CEL can be slow. On a cache miss,
@@ -71,7 +71,7 @@ export class WorkerExpressions implements ExpressionProvider {
     if (texts.texts.length === 0) return noExpressions
     const fallback = (): ExpressionSet => ({
       expressions: [],
-      tooLong: texts.texts.map(({ field }) => field),
+      skippedFields: texts.texts.map(({ field }) => field),
     })
     return this.#getOrStart(this.#compileCache, { type: 'compile', texts, minor }, fallback) ?? noExpressions
   }

@@ -33,7 +33,7 @@ afterAll(() => {
   server.close()
 })
 
-function streamTo(target: Server): Socket {
+function connectTo(target: Server): Socket {
   const { port } = target.address() as { port: number }
   const socket = connect(port, '127.0.0.1')
   handles.push(socket)
@@ -48,7 +48,7 @@ async function startTcpServer(onConnection: (socket: Socket) => void): Promise<S
 }
 
 it('sends SNI, returns an untrusted chain and sends no application data', async () => {
-  const stream = streamTo(server)
+  const stream = connectTo(server)
   const chain = await fetchCertificateChain(stream, 'hook.acme.svc', signal)
   expect(chain.map(({ subject }) => subject)).toEqual(['CN=test', 'CN=webhook-ca'])
   expect(chain[0]?.subjectAltName).toBe('DNS:hook.acme.svc')
@@ -58,14 +58,14 @@ it('sends SNI, returns an untrusted chain and sends no application data', async 
 
 it('rejects if the server does not speak TLS', async () => {
   const target = await startTcpServer(socket => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'))
-  await expect(fetchCertificateChain(streamTo(target), 'a.b.svc', signal)).rejects.toMatchObject({
+  await expect(fetchCertificateChain(connectTo(target), 'a.b.svc', signal)).rejects.toMatchObject({
     body: { kind: 'unreachable', message: expect.stringMatching(/^The TLS handshake failed: /) },
   })
 })
 
 it('rejects if the server closes the connection immediately', async () => {
   const target = await startTcpServer(socket => socket.destroy())
-  await expect(fetchCertificateChain(streamTo(target), 'a.b.svc', signal)).rejects.toMatchObject({
+  await expect(fetchCertificateChain(connectTo(target), 'a.b.svc', signal)).rejects.toMatchObject({
     body: { kind: 'unreachable' },
   })
 })
@@ -73,7 +73,7 @@ it('rejects if the server closes the connection immediately', async () => {
 it('destroys the stream if aborted while the server is unresponsive', async () => {
   const target = await startTcpServer(socket => handles.push(socket))
   const controller = new AbortController()
-  const stream = streamTo(target)
+  const stream = connectTo(target)
   const chain = fetchCertificateChain(stream, 'a.b.svc', controller.signal)
   await once(target, 'connection')
   controller.abort()

@@ -27,7 +27,7 @@ afterEach(() => {
   server.handler = () => false
 })
 
-const line = (value: number) =>
+const failOpenLine = (value: number) =>
   `apiserver_admission_webhook_fail_open_count{name="a.b.c",type="admit"} ${value}\n`
 
 function respondWith(...chunks: readonly string[]): void {
@@ -41,14 +41,14 @@ function respondWith(...chunks: readonly string[]): void {
 }
 
 it('parses lines split across chunks and a final line without a newline', async () => {
-  const text = `# HELP x\n${line(3)}other_metric 1\n${line(4).trim()}`
+  const text = `# HELP x\n${failOpenLine(3)}other_metric 1\n${failOpenLine(4).trim()}`
   respondWith(text.slice(0, 30), text.slice(30, 61), text.slice(61))
   const metrics = await fetchAdmissionMetrics(session, new AbortController().signal)
   expect(metrics.series.get('mutating/a.b.c')?.failed).toBe(7)
 })
 
 it('truncates overlong lines', async () => {
-  respondWith('x'.repeat(300_000), 'y'.repeat(300_000), `\n${line(1)}`)
+  respondWith('x'.repeat(300_000), 'y'.repeat(300_000), `\n${failOpenLine(1)}`)
   const metrics = await fetchAdmissionMetrics(session, new AbortController().signal)
   expect(metrics.series.get('mutating/a.b.c')?.failed).toBe(1)
 })
@@ -57,7 +57,7 @@ it('reports forbidden metrics without retrying', async () => {
   server.handler = ({ url }, response) =>
     url === '/metrics' &&
     json(response, 403, { kind: 'Status', code: 403, reason: 'Forbidden', message: 'Forbidden' })
-  const before = server.requestsTo('/metrics').length
+  const requestsBefore = server.requestsTo('/metrics').length
   const changed = Promise.withResolvers<void>()
   const poller = new MetricsPoller(session, systemClock, changed.resolve)
   expect(poller.status.state).toBe('notRead')
@@ -65,25 +65,25 @@ it('reports forbidden metrics without retrying', async () => {
   expect(poller.status).toMatchObject({ state: 'unreadable', error: { kind: 'denied' } })
   expect(poller.metrics).toBeNull()
   poller.close()
-  expect(server.requestsTo('/metrics').length - before).toBe(1)
+  expect(server.requestsTo('/metrics').length - requestsBefore).toBe(1)
 })
 
 it('diffs only scrapes of the same process, and omits intervals without calls', async () => {
-  const serve = (process: number, calls: number): void =>
+  const serve = (processStartTime: number, calls: number): void =>
     respondWith(
       `apiserver_admission_webhook_admission_duration_seconds_count{name="a",type="admit"} ${calls}\n`,
-      `process_start_time_seconds ${process}\n`,
+      `process_start_time_seconds ${processStartTime}\n`,
     )
   serve(1, 10)
   const poller = new MetricsPoller(session, systemClock, () => undefined)
-  for (const [process, calls] of [
+  for (const [processStartTime, calls] of [
     [1, 10],
     [2, 500],
     [1, 13],
     [1, 13],
     [2, 501],
   ] as const) {
-    serve(process, calls)
+    serve(processStartTime, calls)
     await poller.read()
   }
   poller.close()

@@ -10,7 +10,7 @@ import { Poll } from './poll.ts'
 /** Short enough to detect a failure within 70 s, including rate limiting and a follow-up scrape. */
 const intervalMs = 35_000
 /** Delay before a second scrape if the initial totals contain failures. CLI commands wait for it. */
-const confirmMs = 1000
+const confirmDelayMs = 1000
 const maxBaselinesPerInterval = 4
 const maxObservations = 30
 const maxProcesses = 8
@@ -88,7 +88,7 @@ export class MetricsPoller {
     try {
       added = this.#record(this.#clock.now(), await fetchAdmissionMetrics(this.#session, signal))
       if (this.status.state === 'notRead' && [...added.values()].some(({ counts }) => counts.failed)) {
-        await pause(this.#clock, confirmMs, signal)
+        await pause(this.#clock, confirmDelayMs, signal)
         added = this.#record(this.#clock.now(), await fetchAdmissionMetrics(this.#session, signal))
       }
       this.status = { state: 'read', sampledAt: this.#clock.now() }
@@ -141,18 +141,18 @@ export async function fetchAdmissionMetrics(
   })
   const metrics = new AdmissionMetrics()
   const decoder = new TextDecoder()
-  let rest = ''
+  let partialLine = ''
   let size = 0
   for await (const chunk of response.body) {
     size += chunk.byteLength
     if (size > maxBytes) break
-    const lines = (rest + decoder.decode(chunk, { stream: true })).split('\n')
-    rest = (lines.pop() ?? '').slice(0, maxLineLength)
+    const lines = (partialLine + decoder.decode(chunk, { stream: true })).split('\n')
+    partialLine = (lines.pop() ?? '').slice(0, maxLineLength)
     for (const line of lines) metrics.addLine(line)
     // Buffered chunks would otherwise be parsed in one long task.
     await setImmediate()
   }
-  metrics.addLine(rest)
+  metrics.addLine(partialLine)
   response.dispose()
   return metrics
 }

@@ -45,10 +45,10 @@ export class Poll {
     const delayMs = next === 'soon' ? shortIntervalMs : this.#intervalMs
     // Run anyway if the request budget stays exhausted, so that outages are not hidden. The run is still
     // charged to the budget.
-    const overdue = this.#clock.after(delayMs * 1.6, () => {
+    const overdueTimer = this.#clock.after(delayMs * 1.6, () => {
       void this.#run()
       budget.spend(1)
     })
-    this.#timers = [overdue, budget.after(delayMs, 1, () => void this.#run())]
+    this.#timers = [overdueTimer, budget.after(delayMs, 1, () => void this.#run())]
   }
 }

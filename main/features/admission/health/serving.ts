@@ -13,9 +13,9 @@ const cacheTtlMs = 600_000
 const maxServices = 100
 const maxSecretsPerPod = 6
 
-const core = { group: '', version: 'v1' }
-const unknown = (reason: string): ServingCertificate => ({ state: 'unknown', reason })
-const pendingResult = unknown('Looking for the webhook’s serving certificate…')
+const coreV1 = { group: '', version: 'v1' }
+const unknownResult = (reason: string): ServingCertificate => ({ state: 'unknown', reason })
+const pendingResult = unknownResult('Looking for the webhook’s serving certificate…')
 
 /** A Secret that may contain the serving certificate. Only its certificates are retained. */
 interface Candidate {
@@ -61,7 +61,7 @@ export class ServingCertificates {
       if (cached !== undefined && this.#clock.now() - cached.fetchedAt < cacheTtlMs) continue
       if (cached === undefined && this.#cache.size + this.#inFlight.size >= maxServices) continue
       this.#inFlight.add(key)
-      void this.#find(key, entry, getConfiguration(entry))
+      void this.#loadCandidates(key, entry, getConfiguration(entry))
     }
   }
 
@@ -71,12 +71,12 @@ export class ServingCertificates {
 
   get(entry: WebhookEntry): ServingCertificate {
     const key = keyOf(entry)
-    if (key === '') return unknown(getSkipReason(entry))
+    if (key === '') return unknownResult(getSkipReason(entry))
     const cached = this.#cache.get(key)
     if (cached === undefined)
       return this.#inFlight.has(key)
         ? pendingResult
-        : unknown(
+        : unknownResult(
             'The serving certificate was not checked because there are too many webhook Services to check.',
           )
     return selectCertificate(cached, entry)
@@ -86,7 +86,7 @@ export class ServingCertificates {
     this.#abortController.abort()
   }
 
-  async #find(key: string, entry: WebhookEntry, configuration: KubeObject | null): Promise<void> {
+  async #loadCandidates(key: string, entry: WebhookEntry, configuration: KubeObject | null): Promise<void> {
     const reasons: string[] = []
     const candidates: Candidate[] = []
     for (const { ref, foundBy } of await this.#findSecrets(entry, configuration, reasons)) {
@@ -116,7 +116,7 @@ export class ServingCertificates {
     const secrets = new Map<string, { ref: ObjectRef; foundBy: string }>()
     const add = (namespace: string, name: string, foundBy: string): void => {
       if (name === '' || secrets.size >= maxSecretsPerPod) return
-      const ref = { resource: { ...core, resource: 'secrets' }, namespace, name }
+      const ref = { resource: { ...coreV1, resource: 'secrets' }, namespace, name }
       if (!secrets.has(`${namespace}/${name}`)) secrets.set(`${namespace}/${name}`, { ref, foundBy })
     }
     const [pod] = entry.path.service?.pods ?? []
@@ -179,8 +179,8 @@ function selectCertificate({ candidates, reason }: CacheEntry, entry: WebhookEnt
     evaluated.find(({ errors }) => errors.length === 0) ?? evaluated.find(({ errors }) => errors.length === 1)
   if (best !== undefined) return { state: 'known', ...best }
   const [other] = evaluated
-  if (other === undefined) return unknown(reason)
-  return unknown(
+  if (other === undefined) return unknownResult(reason)
+  return unknownResult(
     `Secret ${other.source.ref.name} contains a certificate for ${other.certificate.names.slice(0, 3).join(', ') || 'no DNS names'}, but the webhook may not be using it.`,
   )
 }

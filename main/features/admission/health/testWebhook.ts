@@ -22,11 +22,11 @@ export async function testWebhook(
   call: TraceCall,
   { ref, name }: { readonly ref: ObjectRef; readonly name: string },
 ): Promise<WebhookTest> {
-  const { setup, api, signal } = call
+  const { deps, api, signal } = call
   const webhook = readWebhooks(await api.get(ref, signal)).find(candidate => candidate.name === name)
   if (webhook === undefined) throw appError('gone', `Webhook ${name} was not found.`)
   const { id, series } = getCallIdentifiers(webhook)
-  const { calls, release } = ObservedCalls.acquire(api, setup.clock, () => undefined)
+  const { calls, release } = ObservedCalls.acquire(api, deps.clock, () => undefined)
   let result: WebhookTest = unknownResult(
     'Could not build a request that this webhook matches. Write one in Trace and run a dry run.',
   )
@@ -45,7 +45,7 @@ export async function testWebhook(
       if (!steps.some(step => step.name === ref.name && step.phase.startsWith(webhook.phase))) continue
       if (dryRunCount === 0) await calls.metricsPoller.read()
       const response = await dryRun(api, request, null, signal)
-      const at = setup.clock.now()
+      const at = deps.clock.now()
       const observation = (await calls.metricsPoller.read()).get(series)
       const counts = observation?.source === 'metrics' ? observation.counts : {}
       result = {

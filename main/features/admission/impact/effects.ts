@@ -86,8 +86,9 @@ export function getFindingEffects(
       findings.length,
     )
   }
-  const has = (severity: Finding['severity']): boolean => added.some(item => item.severity === severity)
-  const severity = has('high') ? 'danger' : has('medium') ? 'warning' : 'info'
+  const hasSeverity = (severity: Finding['severity']): boolean =>
+    added.some(item => item.severity === severity)
+  const severity = hasSeverity('high') ? 'danger' : hasSeverity('medium') ? 'warning' : 'info'
   return [
     ...toEffect('findings', severity, 'add', added),
     ...toEffect('resolved', 'info', 'resolve', resolved),
@@ -139,9 +140,9 @@ function findCallSettingChanges({ before, after }: ObjectChange): readonly Impac
   if (after === null || !after.kind.endsWith('WebhookConfiguration')) return []
   return listOf(after.webhooks).flatMap(webhook => {
     const name = textAt(webhook, 'name')
-    const old = listOf(before?.webhooks).find(item => textAt(item, 'name') === name)
+    const oldWebhook = listOf(before?.webhooks).find(item => textAt(item, 'name') === name)
     const fields = callFields.filter(
-      field => old !== undefined && !isDeepStrictEqual(at(old, field), at(webhook, field)),
+      field => oldWebhook !== undefined && !isDeepStrictEqual(at(oldWebhook, field), at(webhook, field)),
     )
     const message = `Changing ${fields.join(', ')} can affect every matching request.`
     return fields.length === 0 ? [] : createCause(`Webhook ${name}`, message)
@@ -153,8 +154,10 @@ function findAddedRules(from: KubeObject | null, to: KubeObject | null): readonl
   if (to === null || !to.kind.endsWith('WebhookConfiguration')) return []
   return listOf(to.webhooks).flatMap(webhook => {
     const name = textAt(webhook, 'name')
-    const old = new Set(listRequests(listOf(from?.webhooks).find(item => textAt(item, 'name') === name)))
-    const added = [...new Set(listRequests(webhook))].filter(request => !old.has(request))
+    const oldRequests = new Set(
+      listRequests(listOf(from?.webhooks).find(item => textAt(item, 'name') === name)),
+    )
+    const added = [...new Set(listRequests(webhook))].filter(request => !oldRequests.has(request))
     const suffix = added.length > maxCauses ? ` and ${added.length - maxCauses} more` : ''
     return added.length === 0
       ? []

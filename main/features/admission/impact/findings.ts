@@ -23,9 +23,10 @@ export function diffFindings(
 ): FindingChanges {
   const before = check(sources)
   const after = check(withPlannedChanges(sources, changes))
-  if (before.loading + after.loading > 0) return { isLoading: true, added: [], resolved: [], gaps: [] }
-  const unreadable = after.sources.flatMap(({ error }) => error?.message ?? [])
-  const remaining = new Set(after.findings.map(({ key }) => key))
+  if (before.pendingCount + after.pendingCount > 0)
+    return { isLoading: true, added: [], resolved: [], gaps: [] }
+  const readErrors = after.sources.flatMap(({ error }) => error?.message ?? [])
+  const remainingKeys = new Set(after.findings.map(({ key }) => key))
   const ranks = new Map(before.findings.map(({ key, severity }) => [key, severities.indexOf(severity)]))
   const isTruncated = before.omitted + after.omitted > 0
   return {
@@ -34,9 +35,9 @@ export function diffFindings(
       ({ key, severity }) => severities.indexOf(severity) < (ranks.get(key) ?? Infinity),
     ),
     // Type warnings appear only after a policy is stored, so their absence does not mean resolved.
-    resolved: before.findings.filter(({ id, key }) => id !== 'type-warnings' && !remaining.has(key)),
+    resolved: before.findings.filter(({ id, key }) => id !== 'type-warnings' && !remainingKeys.has(key)),
     gaps: [
-      ...unreadable,
+      ...readErrors,
       ...after.notes.filter(note => !before.notes.includes(note)),
       ...(isTruncated ? ['The cluster has too many findings to compare them all.'] : []),
     ],
@@ -53,7 +54,7 @@ export function createScopedProvider(
     compilePolicy: (policy, minor) =>
       policy.flavor === 'mutating' || isAffected(policy.name)
         ? delegate.compilePolicy(policy, minor)
-        : { expressions: [], tooLong: [] },
+        : { expressions: [], skippedFields: [] },
     compileWebhook: (webhook, minor) => delegate.compileWebhook(webhook, minor),
     matchesProbe: (webhook, probe, minor) => delegate.matchesProbe(webhook, probe, minor),
     get pending() {

@@ -5,7 +5,7 @@
 
 import { LiveView } from '#main/cluster/live/index.ts'
 import { runSteps } from '#shared/async/index.ts'
-import type { Impact, OpenState } from '#shared/ipc/index.ts'
+import type { Impact, StreamSource } from '#shared/ipc/index.ts'
 import { minorOf } from '#shared/kube/index.ts'
 import { isEngineObject } from '#shared/policy/audit/engines.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
@@ -23,7 +23,7 @@ import { computeScope, getEngineKinds, type Scope } from './scope.ts'
 
 export function createAdmissionImpact(
   deps: AuditDependencies,
-): (planned: PlannedChanges, notify: () => void) => OpenState<unknown, Impact> {
+): (planned: PlannedChanges, notify: () => void) => StreamSource<unknown, Impact> {
   const worker = new AdmissionWorker()
   return (planned, notify) => openImpact(deps, worker, planned, notify)
 }
@@ -36,7 +36,7 @@ function openImpact(
   worker: AdmissionWorker,
   planned: PlannedChanges,
   notify: () => void,
-): OpenState<unknown, Impact> {
+): StreamSource<unknown, Impact> {
   const { watches, clock } = deps
   const { context } = planned
   const api = deps.contexts.get(context)

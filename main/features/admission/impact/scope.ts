@@ -89,8 +89,8 @@ export function computeScope(changes: readonly ObjectChange[], sources: Sources)
     engines: changes.filter(isEngineChange),
   }
   const engineObjects = changed.engines.flatMap(versionsOf)
-  const stored = policies.flatMap(itemsOf)
-  const parameterized = stored.filter(policy => at(policy, 'spec', 'paramKind') != null)
+  const allPolicies = policies.flatMap(itemsOf)
+  const parameterized = allPolicies.filter(policy => at(policy, 'spec', 'paramKind') != null)
   const candidates = changes.filter(change => parameterized.some(policy => hasParamKind(policy, change)))
   const bindings = candidates.length > 0 ? bindingKinds.map(read) : []
   if ([...policies, ...bindings, ...webhooks].some(({ state }) => state === 'loading')) return null
@@ -107,23 +107,23 @@ export function computeScope(changes: readonly ObjectChange[], sources: Sources)
     ...engineObjects.flatMap(getAffectedPolicyNames),
   ]
   const rules = [
-    ...[...stored, ...changed.policies.flatMap(versionsOf), ...engineObjects]
+    ...[...allPolicies, ...changed.policies.flatMap(versionsOf), ...engineObjects]
       .filter(({ metadata }) => relabeled.length > 0 || policyNames.includes(metadata.name))
       .flatMap(policy => listAt(policy, 'spec', 'matchConstraints', 'resourceRules')),
     ...[...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(versionsOf)]
       .flatMap(configuration => listOf(configuration.webhooks))
       .flatMap(webhook => listAt(webhook, 'rules')),
   ]
-  const [unreadable] = policies.flatMap(list => getListError(list) ?? [])
+  const [listError] = policies.flatMap(list => getListError(list) ?? [])
   return {
     changes: [...new Set([...directChanges, ...relabeled])],
     policies: relabeled.length > 0 ? null : policyNames,
     webhooks: namesOf([...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(versionsOf)]),
     namespaces: directChanges.length > 0 ? [] : namesOf(relabeled.flatMap(versionsOf)),
     gaps: [
-      ...(unreadable !== undefined && changes.some(isLikelyParameter)
+      ...(listError !== undefined && changes.some(isLikelyParameter)
         ? [
-            `Cannot check whether a policy uses the changed objects as parameters. ${unreadable.reason === 'Forbidden' ? 'You cannot list policies.' : unreadable.message}`,
+            `Cannot check whether a policy uses the changed objects as parameters. ${listError.reason === 'Forbidden' ? 'You cannot list policies.' : listError.message}`,
           ]
         : []),
       ...webhooks.flatMap(list => getListError(list)?.message ?? []),

@@ -15,7 +15,7 @@ afterEach(() => {
 
 const request = configMapRequest('a', 'x')
 const slowJob = { type: 'parse', text: `a:\n${'- b: 1\n'.repeat(150_000)}` } as const
-const evaluate = (text: string) =>
+const evaluateJob = (text: string) =>
   ({ type: 'evaluate', playgroundInput: { type: 'expression', text }, request, minor: 36, now: 0 }) as const
 
 it('times out a slow job and runs the next one', async () => {
@@ -89,7 +89,7 @@ it.each([
     const worker = createWorker()
     const start = performance.now()
     const outcome = await worker
-      .run({ job: evaluate(text), stateKey: 'w' }, { timeoutMs: 5000 })
+      .run({ job: evaluateJob(text), stateKey: 'w' }, { timeoutMs: 5000 })
       .then(({ result }) => result.state)
       .catch((error: { body?: { kind: string } }) => error.body?.kind)
     expect(['evaluated', 'invalid']).toContain(outcome)
@@ -101,7 +101,7 @@ it.each([
 it('reports subexpression values, or the position of a syntax error', async () => {
   const worker = createWorker()
   const { result } = await worker.run({
-    job: evaluate('object.metadata.name == "y" || size(object.kind) > 3'),
+    job: evaluateJob('object.metadata.name == "y" || size(object.kind) > 3'),
     stateKey: 'w',
   })
   expect(result).toMatchObject({
@@ -115,7 +115,7 @@ it('reports subexpression values, or the position of a syntax error', async () =
       },
     ],
   })
-  const invalid = await worker.run({ job: evaluate('object.spec.\n  nonsense +'), stateKey: 'w' })
+  const invalid = await worker.run({ job: evaluateJob('object.spec.\n  nonsense +'), stateKey: 'w' })
   expect(invalid.result).toMatchObject({
     state: 'evaluated',
     expressions: [{ type: '', result: { type: 'error' }, issues: [{ line: 2 }] }],
@@ -125,24 +125,24 @@ it('reports subexpression values, or the position of a syntax error', async () =
 it('removes abort listeners after success, timeout and close', async () => {
   const worker = createWorker()
   const { signal } = new AbortController()
-  let listeners = 0
+  let listenerCount = 0
   const add = signal.addEventListener.bind(signal)
   const remove = signal.removeEventListener.bind(signal)
   signal.addEventListener = (...args: Parameters<typeof add>) => {
-    listeners++
+    listenerCount++
     add(...args)
   }
   signal.removeEventListener = (...args: Parameters<typeof remove>) => {
-    listeners--
+    listenerCount--
     remove(...args)
   }
   const job = { type: 'parse', text: 'kind: A' } as const
   for (let count = 0; count < 5; count++) await worker.run({ job, stateKey: 'w' }, { signal })
   await expect(worker.run({ job: slowJob, stateKey: 'w' }, { signal, timeoutMs: 1 })).rejects.toThrow()
-  const closed = worker.run({ job: slowJob, stateKey: 'w' }, { signal })
+  const interruptedRun = worker.run({ job: slowJob, stateKey: 'w' }, { signal })
   worker.close()
-  await expect(closed).rejects.toThrow()
-  expect(listeners).toBe(0)
+  await expect(interruptedRun).rejects.toThrow()
+  expect(listenerCount).toBe(0)
 })
 
 it('cancels an evaluation without restarting the worker', async () => {
@@ -152,15 +152,18 @@ it('cancels an evaluation without restarting the worker', async () => {
     generations.push(generation)
     return []
   }
-  await worker.run({ job: evaluate('1 + 1'), stateKey: 'w', getUpdates })
-  const slow = `${'[1,2,3,4,5,6,7,8,9,10].all(a,'.repeat(12)}true${')'.repeat(12)}`
+  await worker.run({ job: evaluateJob('1 + 1'), stateKey: 'w', getUpdates })
+  const slowExpression = `${'[1,2,3,4,5,6,7,8,9,10].all(a,'.repeat(12)}true${')'.repeat(12)}`
   for (let attempt = 0; attempt < 3; attempt++) {
     const abort = new AbortController()
-    const running = worker.run({ job: evaluate(slow), stateKey: 'w', getUpdates }, { signal: abort.signal })
+    const running = worker.run(
+      { job: evaluateJob(slowExpression), stateKey: 'w', getUpdates },
+      { signal: abort.signal },
+    )
     setTimeout(() => abort.abort(), 20)
     await expect(running).rejects.toMatchObject({ body: { kind: 'cancelled' } })
   }
-  const next = await worker.run({ job: evaluate('1 + 1'), stateKey: 'w', getUpdates })
+  const next = await worker.run({ job: evaluateJob('1 + 1'), stateKey: 'w', getUpdates })
   expect(next.result).toMatchObject({ state: 'evaluated' })
   expect(new Set(generations)).toEqual(new Set([1]))
 })

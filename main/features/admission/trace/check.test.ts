@@ -106,10 +106,10 @@ it('keeps the prediction when a webhook does not support dry run', async () => {
 it('requires consent to test a webhook in a read-only context', async () => {
   const { writes } = harness({ isReadOnly: true })
   const ref = { resource: query.resource, namespace: '', name: 'a' }
-  const test = instances[0]?.handlers['admission.testWebhook'](
+  const result = instances[0]?.handlers['admission.testWebhook'](
     { context: 'c', ref, name: 'a', consented: false },
     signal,
   )
-  await expect(test).rejects.toMatchObject({ body: { reason: 'ConsentNeeded' } })
+  await expect(result).rejects.toMatchObject({ body: { reason: 'ConsentNeeded' } })
   expect(writes).toEqual([])
 })

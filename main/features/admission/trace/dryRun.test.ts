@@ -89,7 +89,13 @@ it('impersonates the user and groups', async () => {
 
 it('returns a denial with its warnings', async () => {
   const { api } = fakeClient(() => {
-    throw new AppError({ kind: 'denied', status: 403, reason: 'Forbidden', message: 'denied by policy', warnings: ['w'] })
+    throw new AppError({
+      kind: 'denied',
+      status: 403,
+      reason: 'Forbidden',
+      message: 'denied by policy',
+      warnings: ['w'],
+    })
   })
   expect(await dryRun(api, request(), null, signal)).toMatchObject({
     allowed: false,
@@ -135,14 +141,14 @@ it('treats a 500 from a failing webhook as a denial', async () => {
   expect(await dryRun(api, request(), null, signal)).toMatchObject({ allowed: false, code: 500, message })
 })
 
-const accounts = { group: '', version: 'v1', resource: 'serviceaccounts' }
-const machines = { group: 'subresources.kubevirt.io', version: 'v1', resource: 'virtualmachines' }
+const serviceAccounts = { group: '', version: 'v1', resource: 'serviceaccounts' }
+const virtualMachines = { group: 'subresources.kubevirt.io', version: 'v1', resource: 'virtualmachines' }
 
 it.each([
   ['a CONNECT request', { operation: 'CONNECT' }],
   ['a request without an object', { isObjectKnown: false }],
-  ['a token request', { resource: accounts, subresource: 'token' }],
-  ['an aggregated API subresource', { resource: machines, subresource: 'start', verb: 'update' }],
+  ['a token request', { resource: serviceAccounts, subresource: 'token' }],
+  ['an aggregated API subresource', { resource: virtualMachines, subresource: 'start', verb: 'update' }],
 ] as const)('does not send a dry run for %s', async (_name, overrides) => {
   const { api, requests } = fakeClient(() => ({}))
   await expect(dryRun(api, request(overrides), null, signal)).rejects.toMatchObject({

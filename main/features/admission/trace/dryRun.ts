@@ -115,10 +115,10 @@ function impersonationHeaders({
   username,
   groups,
 }: NonNullable<TraceQuery['user']>): NonNullable<ApiRequest['headers']> {
-  const bytes = (text: string): string => Buffer.from(text, 'utf8').toString('latin1')
+  const encode = (text: string): string => Buffer.from(text, 'utf8').toString('latin1')
   return {
-    'impersonate-user': bytes(username),
-    ...(groups.length === 0 ? {} : { 'impersonate-group': groups.map(bytes) }),
+    'impersonate-user': encode(username),
+    ...(groups.length === 0 ? {} : { 'impersonate-group': groups.map(encode) }),
   }
 }
 

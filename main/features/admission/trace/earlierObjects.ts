@@ -16,7 +16,7 @@ interface KindEntry {
   /** By `namespace/name`. */
   readonly objects: Map<string, KubeObject>
   /** Merged query results, valid while the cluster's result stays the same. */
-  readonly merged: Map<string, { readonly cluster: ObjectListState; readonly result: ObjectListState }>
+  readonly merged: Map<string, { readonly clusterList: ObjectListState; readonly result: ObjectListState }>
 }
 
 /**
@@ -65,15 +65,15 @@ export class EarlierObjects {
     // would not be masked.
     if (kind === 'Secret') readCluster()
     if (exactMatch !== undefined) return { state: 'known', staleSince: null, items: [exactMatch] }
-    const cluster = readCluster()
+    const clusterList = readCluster()
     if (group === '' && kind === 'ServiceAccount' && name === 'default')
-      return this.#withDefaultServiceAccount(cluster, namespace)
-    if (entry === undefined || name !== '') return cluster
-    if (cluster.state === 'loading' || cluster.state === 'unreadable') return cluster
+      return this.#withDefaultServiceAccount(clusterList, namespace)
+    if (entry === undefined || name !== '') return clusterList
+    if (clusterList.state === 'loading' || clusterList.state === 'unreadable') return clusterList
     const cached = entry.merged.get(objectQueryKey(query))
-    if (cached?.cluster === cluster) return cached.result
+    if (cached?.clusterList === clusterList) return cached.result
     const base =
-      cluster.state === 'known' ? cluster : ({ state: 'known', staleSince: null, items: [] } as const)
+      clusterList.state === 'known' ? clusterList : ({ state: 'known', staleSince: null, items: [] } as const)
     const items = [
       ...base.items.filter(item => !entry.objects.has(objectKey(item))),
       ...[...entry.objects.values()]
@@ -81,14 +81,14 @@ export class EarlierObjects {
         .map(item => withClusterUsage(item, base.items)),
     ].sort((a, b) => (objectKey(a) < objectKey(b) ? -1 : 1))
     const result = { ...base, items }
-    entry.merged.set(objectQueryKey(query), { cluster, result })
+    entry.merged.set(objectQueryKey(query), { clusterList, result })
     return result
   }
 
   /** A new namespace gets its default ServiceAccount. */
-  #withDefaultServiceAccount(cluster: ObjectListState, namespace: string): ObjectListState {
+  #withDefaultServiceAccount(clusterList: ObjectListState, namespace: string): ObjectListState {
     const isNew = this.#byKind.get('/Namespace')?.objects.has(`/${namespace}`) === true
-    if (!isNew || cluster.state !== 'known' || cluster.items.length > 0) return cluster
+    if (!isNew || clusterList.state !== 'known' || clusterList.items.length > 0) return clusterList
     return { state: 'known', staleSince: null, items: [createDefaultServiceAccount(namespace)] }
   }
 }

@@ -71,7 +71,7 @@ const traceJob = (overrides: Partial<TraceRequest> = {}) =>
   }) as const
 const parseJob = (text: string) => ({ type: 'parse', text }) as const
 
-const nested = (levels: number): unknown => {
+const nestedObject = (levels: number): unknown => {
   let value: unknown = 'x'
   for (let level = 0; level < levels; level++) value = { a: value }
   return value
@@ -120,14 +120,14 @@ describe('pathological input does not block the main thread', () => {
     ['merge-keys', `${aliasBomb}\nb: { <<: [${'*a0, '.repeat(1000)}] }`],
   ])('parses or rejects %s', async (name, text) => {
     const outcome = await measureJob(name, parseJob(text))
-    const problem = typeof outcome === 'string' ? outcome : JSON.stringify(outcome)
-    expect(problem).toMatch(/nested|alias|Syntax error|too large|given up|memory|"type":"objects"/)
+    const outcomeText = typeof outcome === 'string' ? outcome : JSON.stringify(outcome)
+    expect(outcomeText).toMatch(/nested|alias|Syntax error|too large|given up|memory|"type":"objects"/)
   })
 
   it('parses, traces and encodes 3 MB of YAML', async () => {
     const lines = Array.from({ length: 60_000 }, (_, i) => `  key-${i}: "${'v'.repeat(36)}"`)
     const text = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\ndata:\n${lines.join('\n')}`
-    const before = process.threadCpuUsage()
+    const startUsage = process.threadCpuUsage()
     const outline = await measureJob('large-yaml', { ...parseJob(text), isOutline: true })
     expect(typeof outline === 'string' ? outline : outline.type).toMatch(/objects|given up/)
     const outcome = await measureJob('large-yaml-trace', {
@@ -145,7 +145,7 @@ describe('pathological input does not block the main thread', () => {
       `figure hostile.large-yaml-frames ${(performance.now() - start).toFixed(0)} ms must <= ${mainThreadBudgetMs}`,
     )
     expect(frames.length).toBeGreaterThan(50)
-    const { user, system } = process.threadCpuUsage(before)
+    const { user, system } = process.threadCpuUsage(startUsage)
     const cpuMs = (user + system) / 1000
     reportBudget('hostile.large-yaml-page-main', cpuMs, 'ms', mainThreadBudgetMs * 4)
     expect(JSON.parse(objectsText).at(-1).data).toMatchObject({ 'key-59999': 'v'.repeat(36) })
@@ -160,7 +160,7 @@ describe('pathological input does not block the main thread', () => {
   it('handles a deeply nested object', async () => {
     const outcome = await measureJob(
       'nested-object',
-      traceJob({ object: { ...object, data: nested(5000) } as never }),
+      traceJob({ object: { ...object, data: nestedObject(5000) } as never }),
     )
     expect(typeof outcome === 'string' ? outcome : outcome.trace.verdict).not.toBe('')
   })

@@ -74,14 +74,14 @@ function isSecretObject(object: unknown): boolean {
 }
 
 /** For kinds in authentication.k8s.io: the field that contains `token`. */
-const tokenParts = new Map([
+const tokenParentFields = new Map([
   ['TokenRequest', 'status'],
   ['TokenReview', 'spec'],
 ])
 
 function findToken(object: unknown): { readonly part: string; readonly token: string } | null {
   if (!isMapping(object) || !String(object.apiVersion).startsWith('authentication.k8s.io/')) return null
-  const part = tokenParts.get(String(object.kind))
+  const part = tokenParentFields.get(String(object.kind))
   const section = part === undefined ? undefined : object[part]
   if (part === undefined || !isMapping(section) || typeof section.token !== 'string') return null
   return section.token === '' ? null : { part, token: section.token }
@@ -94,23 +94,23 @@ function withoutToken(object: unknown): unknown {
   return { ...object, [tokenField.part]: { ...(isMapping(part) ? part : {}), token: maskedText } }
 }
 
-const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
+const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configuration'
 
-function collectValues(object: unknown, into: Set<string>): void {
+function collectValues(object: unknown, values: Set<string>): void {
   const tokenField = findToken(object)
-  if (tokenField !== null) into.add(tokenField.token)
+  if (tokenField !== null) values.add(tokenField.token)
   if (!isMapping(object) || !isSecretObject(object)) return
   // The last applied configuration contains earlier values.
-  const applied = tryParseJson(textAt(object, 'metadata', 'annotations', lastApplied) || 'null')
-  if (isMapping(applied)) collectFields({ ...applied, apiVersion: 'v1', kind: 'Secret' }, into)
-  collectFields(object, into)
+  const applied = tryParseJson(textAt(object, 'metadata', 'annotations', lastAppliedAnnotation) || 'null')
+  if (isMapping(applied)) collectFields({ ...applied, apiVersion: 'v1', kind: 'Secret' }, values)
+  collectFields(object, values)
 }
 
-function collectFields(object: Readonly<Record<string, unknown>>, into: Set<string>): void {
+function collectFields(object: Readonly<Record<string, unknown>>, values: Set<string>): void {
   for (const value of stringsOf(Object.values(fieldsOf(object.data))))
-    into.add(value).add(Buffer.from(value, 'base64').toString('utf8'))
+    values.add(value).add(Buffer.from(value, 'base64').toString('utf8'))
   for (const value of stringsOf(Object.values(fieldsOf(object.stringData))))
-    into.add(value).add(Buffer.from(value).toString('base64'))
+    values.add(value).add(Buffer.from(value).toString('base64'))
 }
 
 function createTextMasker(values: ReadonlySet<string>): (text: string) => string {
@@ -119,11 +119,11 @@ function createTextMasker(values: ReadonlySet<string>): (text: string) => string
     .filter(value => value.length >= minValueLength)
     // Longer values come first, because they may contain shorter ones.
     .sort((a, b) => b.length - a.length)
-  const distinct = [...new Set(candidates)]
-  const fragmentMatcher = new FragmentMatcher(distinct)
+  const uniqueValues = [...new Set(candidates)]
+  const fragmentMatcher = new FragmentMatcher(uniqueValues)
   return text => {
-    const replaced = distinct.some(value => text.includes(value))
-      ? distinct.reduce((result, value) => result.replaceAll(value, placeholder), text)
+    const replaced = uniqueValues.some(value => text.includes(value))
+      ? uniqueValues.reduce((result, value) => result.replaceAll(value, placeholder), text)
       : text
     return fragmentMatcher.replace(replaced).replaceAll(placeholder, maskedText)
   }

@@ -14,7 +14,7 @@ const step = (overrides: Partial<TraceStep>): TraceStep => ({
   reason: 'r',
   ...overrides,
 })
-const hook = (webhook: string, phase: 'mutatingWebhook' | 'validatingWebhook' = 'mutatingWebhook') =>
+const webhookStep = (webhook: string, phase: 'mutatingWebhook' | 'validatingWebhook' = 'mutatingWebhook') =>
   step({ phase, kind: 'WebhookConfiguration', name: 'c', webhook, outcome: 'called', certainty: 'unknown' })
 
 const trace = (steps: readonly TraceStep[], overrides: Partial<Trace> = {}): Trace => ({
@@ -112,7 +112,7 @@ it('confirms a correct prediction of an allowed request', () => {
 it('attributes a change to the only called mutating webhook', () => {
   const object = { kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '2' } }
   const { trace: result, differences } = mergeDryRun(
-    trace([hook('one')], { verdict: 'unknown' }),
+    trace([webhookStep('one')], { verdict: 'unknown' }),
     response({ object }),
   )
   expect(differences).toEqual([])
@@ -127,7 +127,7 @@ it('attributes a change to the only called mutating webhook', () => {
 
 it('lists all candidates when several webhooks could have made a change', () => {
   const object = { kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '2' } }
-  const { trace: result } = mergeDryRun(trace([hook('one'), hook('two')]), response({ object }))
+  const { trace: result } = mergeDryRun(trace([webhookStep('one'), webhookStep('two')]), response({ object }))
   expect(result.steps.map(({ outcome }) => outcome)).toEqual(['passed', 'passed'])
   expect(result.steps[1]?.reason).toMatch(/At least one of one, two changed data\.a/)
   expect(result.steps[1]?.change?.among).toEqual(['one', 'two'])
@@ -136,7 +136,7 @@ it('lists all candidates when several webhooks could have made a change', () => 
 it('ignores server-assigned metadata', () => {
   const metadata = { name: 'x', uid: 'u', creationTimestamp: 'now', generation: 1, managedFields: [] }
   const object = { kind: 'ConfigMap', metadata, data: { a: '2' } }
-  const { trace: result } = mergeDryRun(trace([hook('one')]), response({ object }))
+  const { trace: result } = mergeDryRun(trace([webhookStep('one')]), response({ object }))
   expect(result.objects.at(-1)).toEqual({ kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: '2' } })
 })
 
@@ -160,7 +160,7 @@ it('ignores random name suffixes', () => {
 })
 
 it('marks steps before a denial as passed and later steps as not reached', () => {
-  const steps = [hook('one'), hook('two'), step({})]
+  const steps = [webhookStep('one'), webhookStep('two'), step({})]
   const { trace: result, differences } = mergeDryRun(
     trace(steps, { verdict: 'unknown' }),
     denial('admission webhook "two" denied the request: missing label'),
@@ -226,14 +226,14 @@ it('removes the dry run hint from an observed webhook', () => {
   const matchReason = 'Matches rules[0] (pods).'
   const reason = `${matchReason} Run a dry run to see the webhook’s response.`
   const [first] = mergeDryRun(
-    trace([{ ...hook('one'), reason, matchReason }], { verdict: 'unknown' }),
+    trace([{ ...webhookStep('one'), reason, matchReason }], { verdict: 'unknown' }),
     response(),
   ).trace.steps
   expect(first?.reason).toBe('Passed. The API server allowed the request. Matches rules[0] (pods).')
 })
 
 it('notes that an ignored failure or a non-match also looks like a pass', () => {
-  const failOpen = { ...hook('one'), failurePolicy: 'Ignore' }
+  const failOpen = { ...webhookStep('one'), failurePolicy: 'Ignore' }
   expect(mergeDryRun(trace([failOpen]), response()).trace.steps[0]?.reason).toMatch(
     /, or the call failed and was ignored/,
   )
@@ -315,15 +315,18 @@ describe('denial messages', () => {
   })
 
   it('reports both messages if they differ', () => {
-    const { differences } = mergeDryRun(trace([deniedStep('other message')], { verdict: 'unknown' }), denial(text, 422))
+    const { differences } = mergeDryRun(
+      trace([deniedStep('other message')], { verdict: 'unknown' }),
+      denial(text, 422),
+    )
     expect(differences).toEqual([`The denial message differs. API server: ${text} Predicted: other message`])
   })
 
   it('ignores the network error at the end of a failed call', () => {
-    const callError = (end: string) =>
-      `failed calling webhook "w": failed to call webhook: Post "https://w.a.svc:443/?timeout=1s": ${end}`
+    const callError = (cause: string) =>
+      `failed calling webhook "w": failed to call webhook: Post "https://w.a.svc:443/?timeout=1s": ${cause}`
     const call = {
-      ...hook('w'),
+      ...webhookStep('w'),
       outcome: 'denied' as const,
       certainty: 'predicted' as const,
       status: { code: 500, reason: '', message: callError('no endpoints') },
@@ -376,7 +379,7 @@ describe('policy warnings', () => {
 
   it('does not expect a warning from a policy that was not reached', () => {
     const { differences } = mergeDryRun(
-      trace([hook('w'), step({ binding: 'b', outcome: 'warned' })], {
+      trace([webhookStep('w'), step({ binding: 'b', outcome: 'warned' })], {
         verdict: 'unknown',
         warnings: [warning],
       }),
@@ -396,7 +399,7 @@ describe('policy warnings', () => {
 
 it('attributes a timeout to the called webhooks, or reports unknown if there are none', () => {
   const timeout = denial('Timeout: request did not complete within requested timeout', 504)
-  const { steps } = mergeDryRun(trace([{ ...hook('slow'), timeoutSeconds: 30 }]), timeout).trace
+  const { steps } = mergeDryRun(trace([{ ...webhookStep('slow'), timeoutSeconds: 30 }]), timeout).trace
   expect(steps.at(-1)?.reason).toContain('slow (timeout 30 s)')
   expect(mergeDryRun(trace([step({})]), timeout).trace.verdict).toBe('unknown')
 })

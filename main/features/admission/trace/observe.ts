@@ -24,8 +24,8 @@ export function mergeDryRun(trace: Trace, response: DryRunResponse): DryRunCompa
   const steps = allowed
     ? applyAllowedResult(trace, response, differences)
     : applyDeniedResult(trace, response, differences)
-  const attributed = withObservedRules(steps, response, differences)
-  const stepsWithWarnings = withWarnings(trace, attributed, response.warnings, differences)
+  const attributedSteps = withObservedRules(steps, response, differences)
+  const stepsWithWarnings = withWarnings(trace, attributedSteps, response.warnings, differences)
   const stored = allowed ? applyReturnedObject(trace, stepsWithWarnings, response.object, differences) : null
   const { pods: _predicted, ...workloadTrace } = trace
   return {
@@ -69,10 +69,15 @@ function applyReturnedObject(
     ...new Set(mutatorIndexes.map(index => trace.steps[index]?.webhook ?? trace.steps[index]?.name ?? '')),
   ]
   const reason = `At least one of ${candidates.join(', ')} changed ${formatFields(fields)}. The dry run does not show which one made the change.`
-  const marked = steps.map((step, index) => (mutatorIndexes.includes(index) ? { ...step, reason } : step))
-  const last = mutatorIndexes.at(-1) ?? firstIndex
+  const markedSteps = steps.map((step, index) =>
+    mutatorIndexes.includes(index) ? { ...step, reason } : step,
+  )
+  const lastIndex = mutatorIndexes.at(-1) ?? firstIndex
   return {
-    steps: marked.with(last, { ...(marked[last] as TraceStep), change: { ...change, among: candidates } }),
+    steps: markedSteps.with(lastIndex, {
+      ...(markedSteps[lastIndex] as TraceStep),
+      change: { ...change, among: candidates },
+    }),
     objects,
   }
 }
@@ -95,12 +100,12 @@ export function findDifferingFields(predicted: JsonObject, stored: JsonObject): 
 const suffixPlaceholder = 'xxxxx'
 
 /** Prefixes of names that get a random suffix. */
-function collectGeneratedPrefixes(value: unknown, into: Set<string>): ReadonlySet<string> {
+function collectGeneratedPrefixes(value: unknown, prefixes: Set<string>): ReadonlySet<string> {
   if (typeof value === 'string') {
-    if (value.endsWith(suffixPlaceholder)) into.add(value.slice(0, -suffixPlaceholder.length))
+    if (value.endsWith(suffixPlaceholder)) prefixes.add(value.slice(0, -suffixPlaceholder.length))
   } else if (typeof value === 'object' && value !== null)
-    for (const item of Object.values(value)) collectGeneratedPrefixes(item, into)
-  return into
+    for (const item of Object.values(value)) collectGeneratedPrefixes(item, prefixes)
+  return prefixes
 }
 
 function withPlaceholderSuffix(value: unknown, prefixes: ReadonlySet<string>): unknown {
@@ -118,8 +123,8 @@ function withPlaceholderSuffix(value: unknown, prefixes: ReadonlySet<string>): u
 
 function formatFields(fields: readonly string[]): string {
   const fieldList = fields.slice(0, maxFields).join(', ')
-  const omitted = fields.length - maxFields
-  return omitted > 0 ? `${fieldList} and ${omitted} more fields` : fieldList
+  const omittedCount = fields.length - maxFields
+  return omittedCount > 0 ? `${fieldList} and ${omittedCount} more fields` : fieldList
 }
 
 /** Removes the UID, timestamps and generation, which the API server sets outside admission. */
@@ -127,10 +132,11 @@ function omitServerMetadata(object: JsonObject, predicted: JsonObject): JsonObje
   const { metadata } = object
   if (!isMapping(metadata)) return object
   const clientMetadata = withoutServerFields(object as unknown as KubeObject).metadata as object
-  const before = isMapping(predicted.metadata) ? predicted.metadata : {}
-  const rest = Object.entries(metadata).filter(
+  const predictedMetadata = isMapping(predicted.metadata) ? predicted.metadata : {}
+  const entries = Object.entries(metadata).filter(
     ([name]) =>
-      name !== 'managedFields' && (Object.hasOwn(clientMetadata, name) || Object.hasOwn(before, name)),
+      name !== 'managedFields' &&
+      (Object.hasOwn(clientMetadata, name) || Object.hasOwn(predictedMetadata, name)),
   )
-  return { ...object, metadata: Object.fromEntries(rest) as JsonObject }
+  return { ...object, metadata: Object.fromEntries(entries) as JsonObject }
 }

@@ -88,7 +88,7 @@ export function withObservedRules(
   { warnings }: DryRunResponse,
   differences: string[],
 ): readonly TraceStep[] {
-  const warned = groupMessagesByRule(
+  const warningsByRule = groupMessagesByRule(
     warnings,
     steps.flatMap(({ children = [] }) => children),
     'warned',
@@ -96,21 +96,25 @@ export function withObservedRules(
   return steps.map(step => {
     if (step.children === undefined) return step
     const isDenyingStep = step.outcome === 'denied' && step.certainty === 'observed'
-    const denied = groupMessagesByRule(
+    const denialsByRule = groupMessagesByRule(
       isDenyingStep ? [step.status?.message ?? ''] : [],
       step.children,
       'denied',
     )
     const children = step.children.map(rule => {
-      const messages = denied.get(rule) ?? warned.get(rule)
+      const messages = denialsByRule.get(rule) ?? warningsByRule.get(rule)
       if (messages === undefined) return markUnreported(rule, step)
-      return markReported(rule, denied.has(rule) ? 'denied' : 'warned', messages, differences)
+      return markReported(rule, denialsByRule.has(rule) ? 'denied' : 'warned', messages, differences)
     })
-    const names = [...denied.keys()].flatMap(({ origin }) => (origin ? formatOriginTitle(origin) : []))
+    const names = [...denialsByRule.keys()].flatMap(({ origin }) => (origin ? formatOriginTitle(origin) : []))
     if (names.length > 0)
       return { ...step, children, reason: `The dry run was denied by ${names.join(', ')}.` }
     if (step.certainty !== 'observed' || !['passed', 'warned'].includes(step.outcome))
       return { ...step, children }
-    return { ...step, children, outcome: step.children.some(rule => warned.has(rule)) ? 'warned' : 'passed' }
+    return {
+      ...step,
+      children,
+      outcome: step.children.some(rule => warningsByRule.has(rule)) ? 'warned' : 'passed',
+    }
   })
 }

@@ -80,13 +80,13 @@ export function applyTimeout(
   { pods: _pods, ...trace }: Trace,
   { code, reason, message }: DryRunResponse,
 ): Trace {
-  const called = trace.steps
+  const calledWebhooks = trace.steps
     .filter(step => step.webhook && !step.isNotReached && canDeny(step) && step.round === 0)
     .map(step => `${step.webhook} (timeout ${step.timeoutSeconds} s)`)
   const status = { code, reason, message }
-  if (called.length === 0) return { ...trace, verdict: 'unknown', status }
+  if (calledWebhooks.length === 0) return { ...trace, verdict: 'unknown', status }
   const step = createDenialStep({ phase: 'builtIn', kind: 'Timeout', name: '' }, status)
-  const cause = `The request timed out. These webhooks can delay it, even with failurePolicy Ignore: ${called.join(', ')}.`
+  const cause = `The request timed out. These webhooks can delay it, even with failurePolicy Ignore: ${calledWebhooks.join(', ')}.`
   return { ...trace, verdict: 'denied', status, steps: [...trace.steps, { ...step, reason: cause }] }
 }
 
@@ -141,11 +141,15 @@ function recordDifference(
   differences: string[],
 ): void {
   if (denyingStep?.outcome === 'denied' && denyingStep.isNotReached !== true) {
-    const text = denyingStep.status?.message ?? message
+    const predictedMessage = denyingStep.status?.message ?? message
     // Skip the comparison for schema errors, which are only partly predicted, and for policy engines, whose
     // rules are compared individually.
-    if (source.phase !== 'schema' && denyingStep.children === undefined && !isSameMessage(text, message))
-      differences.push(`The denial message differs. API server: ${message} Predicted: ${text}`)
+    if (
+      source.phase !== 'schema' &&
+      denyingStep.children === undefined &&
+      !isSameMessage(predictedMessage, message)
+    )
+      differences.push(`The denial message differs. API server: ${message} Predicted: ${predictedMessage}`)
     return
   }
   const predicted = trace.steps.find(
@@ -160,9 +164,9 @@ function recordDifference(
 
 /** Ignores the network error at the end of a failed call, which cannot be predicted. */
 function isSameMessage(predicted: string, message: string): boolean {
-  const call = /failed calling webhook "[^"]*": failed to call webhook: Post "[^"]*": /
-  const [prefix] = call.exec(predicted) ?? []
-  return predicted === message || (prefix !== undefined && call.exec(message)?.[0] === prefix)
+  const callPattern = /failed calling webhook "[^"]*": failed to call webhook: Post "[^"]*": /
+  const [prefix] = callPattern.exec(predicted) ?? []
+  return predicted === message || (prefix !== undefined && callPattern.exec(message)?.[0] === prefix)
 }
 
 /**

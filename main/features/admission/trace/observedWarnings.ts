@@ -18,23 +18,26 @@ export function withWarnings(
   differences: string[],
 ): readonly TraceStep[] {
   const returned = new Set(warnings)
-  let next = steps
-  for (const warning of returned) next = withWarning(next, warning, { trace, differences })
+  let result = steps
+  for (const warning of returned) result = withWarning(result, warning, { trace, differences })
   const missing = new Set(trace.warnings.filter(warning => !returned.has(warning)))
   for (const warning of missing) {
     const source = attributeWarning(warning)
     // The request ended before this step.
-    if (source !== null && !next.some(step => matchesAttribution(step, source) && step.isNotReached !== true))
+    if (
+      source !== null &&
+      !result.some(step => matchesAttribution(step, source) && step.isNotReached !== true)
+    )
       continue
     differences.push(`Predicted warning not returned: ${warning}`)
     if (source === null || warnings.some(candidate => isFromSource(candidate, source))) continue
-    next = next.map(step =>
+    result = result.map(step =>
       matchesAttribution(step, source) && step.outcome === 'warned'
         ? markObserved(step, 'passed', 'A warning was predicted, but the API server did not return it.')
         : step,
     )
   }
-  return next
+  return result
 }
 
 function withWarning(

@@ -43,12 +43,16 @@ it("restores the full object and keeps the request's namespace", () => {
 })
 
 it('restores the old object from its own manifest', () => {
-  const old = text.replace('text}', 'before}')
+  const oldText = text.replace('text}', 'before}')
   const updateRequest = {
     ...request,
     oldObject: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' } },
   }
-  const { object, oldObject } = restoreRequest(updateRequest, { object: text, oldObject: old }, readManifest)
+  const { object, oldObject } = restoreRequest(
+    updateRequest,
+    { object: text, oldObject: oldText },
+    readManifest,
+  )
   expect(object).toMatchObject({ data: { content: 'text' } })
   expect(oldObject).toMatchObject({ data: { content: 'before' }, metadata: { labels: { a: 'b' } } })
 })

@@ -24,23 +24,24 @@ export async function previewPods(
 ): Promise<readonly (PodPreview | null)[]> {
   const batch = traces.batch(api, { signal, isPodOnly: true })
   const isWorkload = ({ object }: PlannedObject): boolean => getWorkloadTemplate(object) !== undefined
-  let outage: PodPreview | null = null
+  let outagePreview: PodPreview | null = null
   const preview = async ({ ref, object }: PlannedObject): Promise<PodPreview> => {
     try {
       const { trace } = await batch.trace(createQuery(ref, object), object)
-      return { outlook: getPodOutcome(trace), cause: describePodCause(trace) }
+      return { outcome: getPodOutcome(trace), cause: describePodCause(trace) }
     } catch (error) {
       if (!isAppError(error) || signal.aborted) throw error
-      const unknown = { outlook: 'unknown', cause: error.body.message } as const
+      const unknownPreview = { outcome: 'unknown', cause: error.body.message } as const
       // Reuse this result for the remaining workloads instead of timing out on each.
-      if (error.body.kind === 'unreachable') outage = unknown
-      return unknown
+      if (error.body.kind === 'unreachable') outagePreview = unknownPreview
+      return unknownPreview
     }
   }
   try {
     for (const entry of objects) if (!isWorkload(entry)) batch.add(entry.object)
     const previews: (PodPreview | null)[] = []
-    for (const entry of objects) previews.push(isWorkload(entry) ? (outage ?? (await preview(entry))) : null)
+    for (const entry of objects)
+      previews.push(isWorkload(entry) ? (outagePreview ?? (await preview(entry))) : null)
     return previews
   } finally {
     batch.close()

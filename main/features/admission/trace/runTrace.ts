@@ -36,7 +36,7 @@ const loadTimeoutMs = 30_000
 
 /** One request from the renderer or the CLI. */
 export interface TraceCall {
-  readonly setup: TraceDependencies
+  readonly deps: TraceDependencies
   readonly api: ApiClient
   readonly worker: AdmissionWorker
   readonly signal: AbortSignal
@@ -80,7 +80,7 @@ export async function traceOnce(call: TraceCall, query: TraceQuery): Promise<Tra
   const { state, secrets } = await runOnce(call, query, { dryRun: false })
   const prediction = requireTrace(state)
   const trace = applySizeLimits(prediction.trace, prediction.request)
-  return { ...prediction, trace: maskTrace(trace, secrets, call.setup.maskSecret) }
+  return { ...prediction, trace: maskTrace(trace, secrets, call.deps.maskSecret) }
 }
 
 /** Traces a request, sends it as a dry run, and compares the results. @throws AppError */
@@ -129,7 +129,7 @@ async function checkPod(
   const podQuery: TraceQuery = { ...rest, operation: 'CREATE', object: { type: 'text', text } }
   const { state, secrets } = await runOnce(call, podQuery, { dryRun: false, isPodOnly: true })
   const pods = await dryRunPod(call.api, { object, namespace }, requireTrace(state).trace, call.signal)
-  return maskTrace(pods, secrets, call.setup.maskSecret)
+  return maskTrace(pods, secrets, call.deps.maskSecret)
 }
 
 /** The webhook whose side effects made the API server reject the dry run, or null. */

@@ -20,14 +20,16 @@ const isKyverno = (deployment: KubeObject): boolean => identityOf(deployment).na
 
 /** The step that denies the request. @throws AppError if a test could not reproduce the verdict */
 function findDenial({ verdict, steps, gaps }: Trace): TraceStep | undefined {
-  const reached = withChildren(steps).filter(isInvolved)
-  const denial = reached.find(({ outcome, certainty }) => outcome === 'denied' && certainty !== 'unknown')
-  const undecided = reached.find(
+  const reachedSteps = withChildren(steps).filter(isInvolved)
+  const denial = reachedSteps.find(
+    ({ outcome, certainty }) => outcome === 'denied' && certainty !== 'unknown',
+  )
+  const unknownStep = reachedSteps.find(
     ({ outcome, phase }) => outcome === 'unknown' && (denial === undefined || phase === 'mutatingPolicy'),
   )
-  if (undecided !== undefined)
+  if (unknownStep !== undefined)
     throw createSaveError(
-      `The result of ${undecided.name || undecided.kind} cannot be computed without a cluster.`,
+      `The result of ${unknownStep.name || unknownStep.kind} cannot be computed without a cluster.`,
     )
   if (verdict !== 'allowed' && verdict !== 'denied')
     throw createSaveError(gaps[0]?.message ?? 'The verdict is unknown.')
@@ -48,20 +50,20 @@ function collectObjects(
     served: { resources: api.discovery.get().resources, failedGroups: new Set() },
     objects: query => byKey.get(objectQueryKey(query)) ?? { state: 'loading' },
   })
-  const involved = new Set<string>()
+  const involvedKeys = new Set<string>()
   for (const { kind, name, binding, origin } of withChildren(trace.steps).filter(isInvolved)) {
     if (kind.endsWith('WebhookConfiguration')) continue
     // A generated native policy is replaced by its source.
-    if (origin === undefined) involved.add(`${kind}//${name}`).add(`${kind}Binding//${binding}`)
+    if (origin === undefined) involvedKeys.add(`${kind}//${name}`).add(`${kind}Binding//${binding}`)
     else
-      involved
+      involvedKeys
         .add(`${origin.kind}/${origin.namespace}/${origin.name}`)
         .add(`${origin.constraint?.kind}//${origin.constraint?.name}`)
   }
   for (const { kind, ref, exceptions } of policies)
-    if (involved.has(`${kind}/${ref.namespace}/${ref.name}`))
+    if (involvedKeys.has(`${kind}/${ref.namespace}/${ref.name}`))
       for (const exception of exceptions.filter(({ isEnabled }) => isEnabled !== false))
-        involved.add(`${exception.kind}/${exception.ref.namespace}/${exception.ref.name}`)
+        involvedKeys.add(`${exception.kind}/${exception.ref.namespace}/${exception.ref.name}`)
   const objects = loaded.flatMap(({ query: { group, kind }, list }) => {
     // Omit RBAC objects and Kyverno's Deployment, which the trace reads but tests do not need.
     if (group === 'rbac.authorization.k8s.io' || (kind === 'Deployment' && itemsOf(list).some(isKyverno)))
@@ -72,7 +74,7 @@ function collectObjects(
       )
     return itemsOf(list)
       .map(object => [`${kind}/${identityOf(object).namespace}/${identityOf(object).name}`, object] as const)
-      .filter(([key]) => !isPolicy || involved.has(key))
+      .filter(([key]) => !isPolicy || involvedKeys.has(key))
   })
   return [...new Map(objects).values()]
 }
@@ -125,9 +127,9 @@ export async function buildPolicyTest(call: TraceCall, query: TraceQuery) {
     ...(message !== '' && !hasSecrets && trace.status?.message.includes(message) && { message }),
   })
   if (text === null) throw createSaveError('Policy tests need an object, and do not cover subresources.')
-  const file = `${request.kind.kind}-${request.name || 'new'}`
+  const baseName = `${request.kind.kind}-${request.name || 'new'}`
     .toLowerCase()
     .replace(/[^\w.-]+/g, '-')
     .slice(0, 100)
-  return { name: `${file}-test.yaml`, text }
+  return { name: `${baseName}-test.yaml`, text }
 }

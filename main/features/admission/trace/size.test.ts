@@ -61,9 +61,9 @@ it.each([
   ['a small object', 1000, 0],
   ['over the ConfigMap limit', 1_100_000, 1],
   ['over the etcd limit', 1_600_000, 2],
-])('adds an assumption for each exceeded limit: %s', (_name, bytes, assumptions) => {
+])('adds an assumption for each exceeded limit: %s', (_name, bytes, assumptionCount) => {
   const result = applySizeLimits(trace(), configMap(bytes))
-  expect([result.verdict, result.assumptions.length]).toEqual(['allowed', assumptions])
+  expect([result.verdict, result.assumptions.length]).toEqual(['allowed', assumptionCount])
 })
 
 it('ignores the object size for DELETE', () => {

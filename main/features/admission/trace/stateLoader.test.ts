@@ -34,14 +34,14 @@ class CountingMap extends Map<string, KubeObject> {
 
 function setUp(count: number) {
   const objects = new CountingMap()
-  const log: string[] = []
+  const changedKeys: string[] = []
   const object = (name: string, value: string): KubeObject => ({
     // List items have no `kind`.
     ...({ metadata: { name, namespace: 'shop' }, data: { value } } as unknown as KubeObject),
   })
   const put = (name: string, value: string): void => {
     objects.set(`shop/${name}`, object(name, value))
-    log.push(`shop/${name}`)
+    changedKeys.push(`shop/${name}`)
   }
   for (let i = 0; i < count; i++) put(`c${i}`, '0')
   const phase = new Observable<SourcePhase>({ phase: 'live' })
@@ -49,9 +49,9 @@ function setUp(count: number) {
     ...{ phase, objects, isSynced: true, subscribe: () => () => undefined, release: () => undefined },
     changes: {
       get version() {
-        return log.length
+        return changedKeys.length
       },
-      since: version => new Set(log.slice(version)),
+      since: version => new Set(changedKeys.slice(version)),
     },
   }
   const watches: Pick<Watches, 'objects'> = { objects: () => watch }
@@ -63,7 +63,7 @@ function setUp(count: number) {
   })
   const remove = (name: string): void => {
     objects.delete(`shop/${name}`)
-    log.push(`shop/${name}`)
+    changedKeys.push(`shop/${name}`)
   }
   return { loader, objects, phase, put, remove }
 }
@@ -76,13 +76,13 @@ it('sends only the changed object without iterating over all 20,000', () => {
   loader.load([dependency])
   expect(objectUpdates(loader.updates(1))[0]?.upserted.length).toBe(20_000)
   objects.iterations = 0
-  const times: number[] = []
+  const durations: number[] = []
   for (let i = 0; i < 20; i++) {
     put(`c${i}`, 'changed')
     const start = performance.now()
     loader.refresh()
     const updates = objectUpdates(loader.updates(1))
-    times.push(performance.now() - start)
+    durations.push(performance.now() - start)
     expect(updates.map(({ upserted, removed }) => [upserted.map(([name]) => name), removed])).toEqual([
       [[`shop/c${i}`], []],
     ])
@@ -93,7 +93,7 @@ it('sends only the changed object without iterating over all 20,000', () => {
   loader.refresh()
   expect(objectUpdates(loader.updates(1))).toEqual([])
   expect(objects.iterations).toBe(0)
-  const median = times.sort((a, b) => a - b)[10] ?? Number.POSITIVE_INFINITY
+  const median = durations.sort((a, b) => a - b)[10] ?? Number.POSITIVE_INFINITY
   reportBudget('trace.feed-change', median, 'ms', 5)
 })
 
@@ -104,7 +104,11 @@ it('resends everything to a new worker, and reports when the data became stale',
   put('c1', 'changed')
   loader.refresh()
   expect(objectUpdates(loader.updates(2))[0]?.upserted.length).toBe(3)
-  phase.set({ phase: 'stale', since: 77, reason: { kind: 'unreachable', message: 'connection lost' } } as SourcePhase)
+  phase.set({
+    phase: 'stale',
+    since: 77,
+    reason: { kind: 'unreachable', message: 'connection lost' },
+  } as SourcePhase)
   loader.refresh()
   expect(loader.staleSince).toBe(77)
   expect(objectUpdates(loader.updates(2))).toMatchObject([

@@ -83,8 +83,8 @@ export class ClusterStateLoader {
 
   /** How many dependencies are loaded. */
   get progress(): { readonly done: number; readonly total: number } {
-    const pending = this.#dependencies.filter(dependency => this.#isPending(dependency)).length
-    return { done: this.#dependencies.length - pending, total: this.#dependencies.length }
+    const pendingCount = this.#dependencies.filter(dependency => this.#isPending(dependency)).length
+    return { done: this.#dependencies.length - pendingCount, total: this.#dependencies.length }
   }
 
   /** The current objects for a query. */
@@ -110,10 +110,10 @@ export class ClusterStateLoader {
 
   /** When the data became stale, in milliseconds since the epoch. Null if it is current. */
   get staleSince(): number | null {
-    const since = [...this.#lists.values()].flatMap(list =>
+    const staleTimes = [...this.#lists.values()].flatMap(list =>
       list.state === 'known' && list.staleSince !== null ? [list.staleSince] : [],
     )
-    return since.length === 0 ? null : Math.min(...since)
+    return staleTimes.length === 0 ? null : Math.min(...staleTimes)
   }
 
   /** Loads these dependencies and releases all others. */
@@ -323,11 +323,11 @@ interface ObjectChanges {
 function diffObjects(list: ObjectListState, before: SentObjects | undefined): ObjectChanges {
   const source = getListSource(list)
   const base = { list, state: JSON.stringify(stateOf(list)), source, version: source?.version ?? 0 }
-  const changed =
+  const changedKeys =
     source === null || before === undefined || before.source !== source
       ? null
       : source.changedSince(before.version)
-  if (source === null || before === undefined || changed === null) {
+  if (source === null || before === undefined || changedKeys === null) {
     const items = new Map(itemsOf(list).map(item => [objectKey(item), item]))
     const upserted = [...items].filter(([name, object]) => before?.items.get(name) !== object)
     const removed = [...(before?.items.keys() ?? [])].filter(name => !items.has(name))
@@ -336,7 +336,7 @@ function diffObjects(list: ObjectListState, before: SentObjects | undefined): Ob
   const { items } = before
   const upserted: (readonly [string, KubeObject])[] = []
   const removed: string[] = []
-  for (const name of changed) {
+  for (const name of changedKeys) {
     const object = source.get(name)
     if (object === undefined) {
       if (items.delete(name)) removed.push(name)

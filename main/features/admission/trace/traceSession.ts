@@ -94,7 +94,7 @@ export class TraceSession {
   readonly #options: TraceSessionOptions
   readonly #abortController = new AbortController()
   readonly #unsubscribe: () => void
-  readonly #parsed = new LRUCache<string, Manifest>({ max: 4 })
+  readonly #parseCache = new LRUCache<string, Manifest>({ max: 4 })
   #query: TraceQuery
   readonly state = new Observable<SessionState>({ state: 'reading', done: 0, total: 0 })
   #loader: ClusterStateLoader | null = null
@@ -137,7 +137,7 @@ export class TraceSession {
   /** Seeds the parse cache for a query's manifest text. */
   setParsed(query: TraceQuery, object: Fields): void {
     if (query.object.type !== 'text') return
-    this.#parsed.set(`full ${query.object.text}`, { type: 'objects', objects: [{ object, line: 1 }] })
+    this.#parseCache.set(`full ${query.object.text}`, { type: 'objects', objects: [{ object, line: 1 }] })
   }
 
   setQuery(query: TraceQuery): void {
@@ -237,8 +237,8 @@ export class TraceSession {
       return
     }
     const since = this.#loader?.staleSince ?? null
-    const stale = since === null ? [] : [formatStaleWarning(new Map([['the loaded objects', since]]))]
-    const assumptions = [...result.assumptions, ...this.#getAssumptions(query), ...stale]
+    const staleWarnings = since === null ? [] : [formatStaleWarning(new Map([['the loaded objects', since]]))]
+    const assumptions = [...result.assumptions, ...this.#getAssumptions(query), ...staleWarnings]
     this.state.set({ state: 'evaluated', result: { ...result, assumptions } })
   }
 
@@ -310,8 +310,8 @@ export class TraceSession {
 
   async #buildRequest(query: TraceQuery, loader: ClusterStateLoader, user: Subject): Promise<BuiltRequest> {
     const { api, dryRun } = this.#options
-    const served = api.find(query.resource)
-    const info = served ?? this.#options.batch?.find(query.resource) ?? null
+    const servedInfo = api.find(query.resource)
+    const info = servedInfo ?? this.#options.batch?.find(query.resource) ?? null
     if (info === null) {
       if (api.discovery.get().readAt === 0) return { type: 'reading' }
       const { group, version, resource } = query.resource
@@ -330,7 +330,7 @@ export class TraceSession {
       needsStoredObject(query) && name !== '' ? [{ type: 'objects', query: objectQuery }] : []
     let stored: ObjectListState = { state: 'loading' }
     // If the kind's CRD is only in an earlier input document, the cluster has no objects of that kind.
-    if (served === null) stored = { state: 'known', staleSince: null, items: [] }
+    if (servedInfo === null) stored = { state: 'known', staleSince: null, items: [] }
     else if (dependencies.length > 0) {
       this.#load(loader, [...dependencies, ...this.#dependencies])
       stored = loader.getObjects(objectQuery)
@@ -368,14 +368,14 @@ export class TraceSession {
   async #parseObject(text: string, query: TraceQuery): Promise<ReturnType<typeof getSingleObject>> {
     const isOutline = this.#isOutlined(text, query)
     const key = `${isOutline ? 'outline' : 'full'} ${text}`
-    let manifest = this.#parsed.get(key)
+    let manifest = this.#parseCache.get(key)
     if (manifest === undefined) {
       const job = { type: 'parse', text, isOutline } as const
       manifest = await this.#options.worker.run(
         { job, stateKey: this.stateKey },
         { signal: this.#abortController.signal },
       )
-      this.#parsed.set(key, manifest)
+      this.#parseCache.set(key, manifest)
     }
     return getSingleObject(manifest)
   }

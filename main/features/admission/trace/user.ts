@@ -1,4 +1,4 @@
-import { knownMinor, newestMinor } from '#shared/kube/index.ts'
+import { newestMinor, parseMinorVersion } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 
 /** A snapshot has no current user, so requests are assumed to come from this administrator. */
@@ -12,6 +12,6 @@ export const unidentifiedUser: Subject = { username: '', groups: ['system:authen
 
 /** Returns a note that says which Kubernetes version is assumed, or null if the version is known. */
 export function getVersionAssumption(serverVersion: string | undefined): string | null {
-  if (knownMinor(serverVersion) !== null) return null
+  if (parseMinorVersion(serverVersion) !== null) return null
   return `The Kubernetes version is unknown, so 1.${newestMinor} is assumed.`
 }

@@ -19,7 +19,7 @@ import { ClusterStateStore } from './stateStore.ts'
 
 const stores = new Map<string, ClusterStateStore>()
 /** Compiled policies and webhooks, by context. */
-const compiled = new Map<string, CompiledPolicies>()
+const compiledByContext = new Map<string, CompiledPolicies>()
 /** Large manifests are traced repeatedly while the user types. */
 const manifests = new LRUCache<string, Manifest>({ max: 4, memoMethod: text => readManifest(text) })
 const readManifestCached = (text: string): Manifest => manifests.memo(text)
@@ -106,8 +106,8 @@ function runTrace(
 }
 
 function getCompiledPolicies(context: string): CompiledPolicies {
-  const policies = compiled.get(context) ?? new CompiledPolicies()
-  compiled.set(context, policies)
+  const policies = compiledByContext.get(context) ?? new CompiledPolicies()
+  compiledByContext.set(context, policies)
   return policies
 }
 

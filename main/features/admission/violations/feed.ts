@@ -125,13 +125,15 @@ async function readAudit(audit: AuditSession, object: ViolationScope['object']):
     const run = state === 'reading' || state === 'running' ? null : audit.run
     if (object === undefined) return { findings, notEvaluated: engines?.notEvaluated ?? [], gaps: [], run }
     const { group: _group, ...identity } = object
-    const unknown = (await audit.notEvaluatedFor(object)).map(({ reason, objects: _count, ...rule }) => ({
-      ...rule,
-      effect: 'unknown' as const,
-      message: reason,
-      object: { ...identity, apiVersion: '' },
-    }))
-    return { findings: [...findings, ...unknown], notEvaluated: [], gaps: [], run }
+    const unknownFindings = (await audit.notEvaluatedFor(object)).map(
+      ({ reason, objects: _count, ...rule }) => ({
+        ...rule,
+        effect: 'unknown' as const,
+        message: reason,
+        object: { ...identity, apiVersion: '' },
+      }),
+    )
+    return { findings: [...findings, ...unknownFindings], notEvaluated: [], gaps: [], run }
   } catch (error) {
     return { ...noAudit, gaps: [errorBody(error).message] }
   }

@@ -9,7 +9,7 @@ import { once } from '#shared/async/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type {
   HandlersOf,
-  OpenState,
+  StreamSource,
   Violation,
   ViolationQuery,
   ViolationScope,
@@ -34,7 +34,7 @@ import {
 export { Reports, type ReportsState } from './reports.ts'
 export { filterByScope, mergeResults } from './results.ts'
 
-type OpenView = OpenState<ViolationQuery, ViolationsView> & { csv(): string }
+type OpenView = StreamSource<ViolationQuery, ViolationsView> & { csv(): string }
 
 export function violationHandlers(
   deps: FeedDependencies & { readonly contexts: OpenContexts },
@@ -60,15 +60,15 @@ export function violationHandlers(
       }
     },
     'violations.summary': (scope, notify) => {
-      let pending: Snapshot | null = null
+      let pendingSnapshot: Snapshot | null = null
       const feed = new ViolationFeed(deps, deps.contexts.get(scope.context), scope, snapshot => {
-        pending = snapshot
+        pendingSnapshot = snapshot
         notify()
       })
       const take = (): ViolationSummary | undefined => {
-        if (pending === null) return undefined
-        const { all, reportedOnly, ownerOf, audit: _audit, ...sources } = pending
-        pending = null
+        if (pendingSnapshot === null) return undefined
+        const { all, reportedOnly, ownerOf, audit: _audit, ...sources } = pendingSnapshot
+        pendingSnapshot = null
         return { ...sources, caps: all().caps, counts: countResults(all(), reportedOnly(), ownerOf) }
       }
       return { take, update: () => undefined, close: () => feed.close() }
@@ -101,11 +101,11 @@ function openView(
   let snapshot: Snapshot | null = null
   let isChanged = false
   // Cached, since scrolling changes only the window.
-  let table: (() => Table) | null = null
+  let getTable: (() => Table) | null = null
   const invalidate = (isReordered: boolean): void => {
     const current = snapshot
     if (current === null) return
-    if (isReordered) table = once(() => buildTable(current, scope, query))
+    if (isReordered) getTable = once(() => buildTable(current, scope, query))
     isChanged = true
     notify()
   }
@@ -116,15 +116,15 @@ function openView(
   const orderKey = ({ start: _start, count: _count, ...rest }: ViolationQuery): string => JSON.stringify(rest)
   return {
     take() {
-      if (!isChanged || table === null) return undefined
+      if (!isChanged || getTable === null) return undefined
       isChanged = false
-      const { rows, groups, ...rest } = table()
+      const { rows, groups, ...rest } = getTable()
       const { start, count } = query
       const window = {
         rows: groups ? [] : rows.slice(start, start + count).map(limitMembers),
         groups: groups?.slice(start, start + count) ?? [],
       }
-      return { ...rest, ...window, id, start, matching: (groups ?? rows).length }
+      return { ...rest, ...window, id, start, matchCount: (groups ?? rows).length }
     },
     update(next) {
       const isReordered = orderKey(next) !== orderKey(query)
@@ -133,7 +133,7 @@ function openView(
     },
     close: () => feed.close(),
     csv() {
-      const { rows = [], gaps = [], caps = [], isLoading = true } = table?.() ?? {}
+      const { rows = [], gaps = [], caps = [], isLoading = true } = getTable?.() ?? {}
       const audit = snapshot?.audit
       const { totals = new AuditTally().totals, engines } = audit?.view() ?? {}
       const allGaps = [
@@ -156,7 +156,7 @@ const maxMembers = 20
 const limitMembers = (row: Violation): Violation =>
   row.members ? { ...row, members: row.members.slice(0, maxMembers), count: row.members.length } : row
 
-type Table = Omit<ViolationsView, 'id' | 'start' | 'matching' | 'groups'> & {
+type Table = Omit<ViolationsView, 'id' | 'start' | 'matchCount' | 'groups'> & {
   readonly groups: ViolationsView['groups'] | null
 }
 
@@ -165,13 +165,13 @@ function buildTable(
   scope: ViolationScope,
   query: ViolationQuery,
 ): Table {
-  const { rows: scoped, caps } = filterByScope(all(), scope, ownerOf)
-  const items = scope.object === undefined ? scoped : dropResolvedUnknowns(scoped)
+  const { rows: scopedRows, caps } = filterByScope(all(), scope, ownerOf)
+  const items = scope.object === undefined ? scopedRows : dropResolvedUnknowns(scopedRows)
   // On a Pod's own page, its results are not grouped under its owner.
   const rows = query.isUnfolded
     ? items
     : groupByOwner(items, object => (object.kind === scope.object?.kind ? object : ownerOf(object)))
-  const matching = filterRows(rows, query)
+  const matchingRows = filterRows(rows, query)
   const { groupBy, group, sort } = query
   const isGrouped = groupBy !== undefined && group === undefined
   return {
@@ -180,7 +180,7 @@ function buildTable(
     byEffect: countBy(rows, ({ effect }) => effect),
     byChange: countBy(rows, ({ change }) => change),
     newByEffect: countBy(rows, ({ change, effect }) => (change === 'new' ? effect : undefined)),
-    rows: isGrouped ? matching : sortRows(matching, sort),
-    groups: isGrouped ? groupRows(matching, groupBy, sort) : null,
+    rows: isGrouped ? matchingRows : sortRows(matchingRows, sort),
+    groups: isGrouped ? groupRows(matchingRows, groupBy, sort) : null,
   }
 }

@@ -1,12 +1,9 @@
-import { createFactStoreFactory, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
+import { defineSummaryStore, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import { type ReportedFindings, readConstraint, readReport } from '#shared/policy/audit/reported.ts'
 
-const reportStoreFactory = createFactStoreFactory('objects', ({ object }) => object && readReport(object))
-const constraintStoreFactory = createFactStoreFactory(
-  'objects',
-  ({ object }) => object && readConstraint(object),
-)
+const reportStoreFactory = defineSummaryStore('objects', ({ object }) => object && readReport(object))
+const constraintStoreFactory = defineSummaryStore('objects', ({ object }) => object && readConstraint(object))
 
 const constraintGroup = 'constraints.gatekeeper.sh'
 const reportKinds = [
@@ -27,7 +24,7 @@ export interface ReportsState {
 export class Reports {
   readonly #options: KindWatchOptions
   readonly #namespace: string | undefined
-  readonly #kinds = new Map<string, KindWatch<ReportedFindings>>()
+  readonly #kindWatches = new Map<string, KindWatch<ReportedFindings>>()
   readonly #unsubscribe: Unsubscribe
 
   /** @param namespace watches only the reports of this namespace, or only cluster-scoped reports if empty */
@@ -42,7 +39,7 @@ export class Reports {
   }
 
   state(): ReportsState {
-    const watches = [...this.#kinds.values()]
+    const watches = [...this.#kindWatches.values()]
     const sources = watches.map(kind => kind.source())
     const gaps = sources.flatMap(({ kind, state, error, namespaces }) => {
       if (error === null) return []
@@ -60,13 +57,13 @@ export class Reports {
         sources.some(({ state }) => state === 'loading') || watches.some(kind => kind.isFallbackLoading),
       hasReports: sources.some(({ resource }) => resource !== null),
       gaps,
-      reported: watches.flatMap(({ facts }) => facts),
+      reported: watches.flatMap(({ summaries }) => summaries),
     }
   }
 
   close(): void {
     this.#unsubscribe()
-    for (const kind of this.#kinds.values()) kind.close()
+    for (const kind of this.#kindWatches.values()) kind.close()
   }
 
   #syncWatches(): void {
@@ -76,16 +73,16 @@ export class Reports {
       .map(({ group, kind }) => ({
         group,
         kind,
-        stores: reportStoreFactory,
+        storeFactory: reportStoreFactory,
         ...(namespace ? { namespace } : {}),
       }))
     const constraints = this.#options.api.discovery
       .get()
       .resources.filter(({ group }) => group === constraintGroup)
-      .map(({ group, kind }) => ({ group, kind, stores: constraintStoreFactory }))
+      .map(({ group, kind }) => ({ group, kind, storeFactory: constraintStoreFactory }))
     for (const query of [...reports, ...constraints]) {
       const key = `${query.group}/${query.kind}`
-      if (!this.#kinds.has(key)) this.#kinds.set(key, new KindWatch(this.#options, query))
+      if (!this.#kindWatches.has(key)) this.#kindWatches.set(key, new KindWatch(this.#options, query))
     }
   }
 }

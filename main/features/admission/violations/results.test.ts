@@ -69,7 +69,10 @@ it('marks a constraint as capped until the audit lists all its violations', () =
     [],
     reported,
   )
-  expect([all.rows.map(({ message }) => message), all.caps]).toEqual([['full message', 'full message', 'full message'], []])
+  expect([all.rows.map(({ message }) => message), all.caps]).toEqual([
+    ['full message', 'full message', 'full message'],
+    [],
+  ])
   expect(countResults(all, reportedOnly, item => item)).toMatchObject([
     { policy: 'owner', count: 3, reported: 1, isCapped: true, isPartial: false },
   ])
@@ -91,11 +94,13 @@ it('counts the violation of a generated native policy once, under its source', (
     ...report([failure({ source: native.kind, policy: native.policy })], pod('a')),
   ]
   const { rows } = mergeResults([native], [], reported)
-  expect(groupRows(rows, 'policy')).toMatchObject([{ name: 'owner', engine: 'Gatekeeper', violations: 1 }])
+  expect(groupRows(rows, 'policy')).toMatchObject([
+    { name: 'owner', engine: 'Gatekeeper', violationCount: 1 },
+  ])
 })
 
 it('scopes, filters, sorts and groups', () => {
-  const skipped = {
+  const notEvaluated = {
     engine: 'Kyverno',
     kind: 'ClusterPolicy',
     policy: 'labels',
@@ -104,7 +109,7 @@ it('scopes, filters, sorts and groups', () => {
   }
   const results = mergeResults(
     [auditFinding('b'), auditFinding('a', { object: pod('a', 'lab') })],
-    [skipped],
+    [notEvaluated],
     report([failure()]),
   )
   const names = (rows: readonly AuditFinding[]) => rows.map(({ object }) => object.name)
@@ -116,7 +121,10 @@ it('scopes, filters, sorts and groups', () => {
     'b',
     'web',
   ])
-  expect(groupRows(results.rows, 'policy')).toMatchObject([{ violations: 2 }, { violations: 1, others: 4 }])
+  expect(groupRows(results.rows, 'policy')).toMatchObject([
+    { violationCount: 2 },
+    { violationCount: 1, otherCount: 4 },
+  ])
 })
 
 it("groups a workload's results into one row per rule and result", () => {
@@ -142,6 +150,6 @@ it("groups a workload's results into one row per rule and result", () => {
     ['Pod', 'reported', 'missing label', undefined],
   ])
   expect(countResults(results, results, ownerOf)).toMatchObject([{ count: 3, reported: 3 }])
-  expect(groupRows(rows, 'policy')).toMatchObject([{ violations: 3 }])
+  expect(groupRows(rows, 'policy')).toMatchObject([{ violationCount: 3 }])
   expect(filterRows(rows, { ...window, text: 'web-1' })).toHaveLength(2)
 })

@@ -43,12 +43,12 @@ export function mergeResults(
       reported.flatMap(({ findings }) => findings),
     ),
   ]
-  const capped = reported.flatMap(({ cap }) => cap ?? [])
-  const listedCounts = countBy(capped.length === 0 ? [] : rows.filter(isViolation), row => {
+  const reportedCaps = reported.flatMap(({ cap }) => cap ?? [])
+  const listedCounts = countBy(reportedCaps.length === 0 ? [] : rows.filter(isViolation), row => {
     const { kind, policy, binding } = getSourceRule(row)
     return kind === 'ConstraintTemplate' ? `${policy}/${binding}` : undefined
   })
-  const caps = capped
+  const caps = reportedCaps
     .map(({ policy, binding = '', total }) => ({
       policy,
       binding,
@@ -163,8 +163,8 @@ const rowKeys: SortKeys<Violation> = new Map<string, (row: Violation) => string 
 
 const groupKeys: SortKeys<ViolationGroup> = new Map<string, (group: ViolationGroup) => string | number>([
   ['Engine', ({ engine }) => engine],
-  ['Violations', ({ violations }) => violations],
-  ['Other results', ({ others }) => others],
+  ['Violations', ({ violationCount }) => violationCount],
+  ['Other results', ({ otherCount }) => otherCount],
   ['Age', ({ time }) => -time],
 ])
 
@@ -205,10 +205,10 @@ export function groupRows(
   const groups = new Map<string, { -readonly [Key in keyof ViolationGroup]: ViolationGroup[Key] }>()
   for (const row of rows) {
     const id = groupOf(row, groupBy)
-    const group = groups.get(id.key) ?? { ...id, violations: 0, others: 0, time: 0 }
+    const group = groups.get(id.key) ?? { ...id, violationCount: 0, otherCount: 0, time: 0 }
     groups.set(id.key, group)
-    if (isViolation(row)) group.violations++
-    else group.others += row.objects ?? 1
+    if (isViolation(row)) group.violationCount++
+    else group.otherCount += row.objects ?? 1
     group.time = Math.max(group.time, row.time ?? 0)
   }
   return sortBy<ViolationGroup>(

@@ -38,8 +38,8 @@ const skippedResources: ReadonlySet<string> = new Set(['componentstatuses', 'bin
  * Lists the metadata of every readable kind.
  */
 export async function findDependents(ctx: OperationContext, targets: readonly Target[]): Promise<Dependents> {
-  const none: Dependents = { deleted: [], retained: [], unreadable: [], truncated: [] }
-  if (targets.length === 0) return none
+  const empty: Dependents = { deleted: [], retained: [], unreadable: [], truncated: [] }
+  if (targets.length === 0) return empty
   const namespaces = new Set(targets.map(({ ref }) => ref.namespace))
   const isClusterWide = namespaces.has('')
   const kinds = getDeletableKinds(ctx).filter(
@@ -54,14 +54,14 @@ export async function findDependents(ctx: OperationContext, targets: readonly Ta
   }))
   const objects = lists.flatMap(({ found }) => found)
   const { deleted, retained } = await simulateGc(ctx, targets, objects)
-  const names = (subset: typeof lists): readonly string[] => [
+  const resourceNames = (subset: typeof lists): readonly string[] => [
     ...new Set(subset.map(({ info }) => info.resource)),
   ]
   return {
     deleted,
     retained,
-    unreadable: names(lists.filter(({ listError }) => listError !== null)),
-    truncated: names(lists.filter(({ isComplete, listError }) => !isComplete && listError === null)),
+    unreadable: resourceNames(lists.filter(({ listError }) => listError !== null)),
+    truncated: resourceNames(lists.filter(({ isComplete, listError }) => !isComplete && listError === null)),
   }
 }
 

@@ -22,7 +22,10 @@ export interface Effects {
   readonly contents: readonly Target[]
 }
 
-type Effect = (ctx: OperationContext, targets: readonly Target[]) => Promise<Effects | readonly Consequence[]>
+type EffectFn = (
+  ctx: OperationContext,
+  targets: readonly Target[],
+) => Promise<Effects | readonly Consequence[]>
 
 /** Returns the side effects of a deletion, other than garbage collection of dependents. */
 export async function getDeletionEffects(
@@ -81,7 +84,7 @@ function warnIfUnreadable({ listError: error }: Listing, text: string): readonly
   return error ? [createConsequence('danger', `${text} Could not list the affected objects: ${error}`)] : []
 }
 
-function staticEffect(severity: Consequence['severity'], text: string): Effect {
+function staticEffect(severity: Consequence['severity'], text: string): EffectFn {
   return async (_ctx, targets) => consequenceIfAny(targets, severity, text)
 }
 
@@ -90,16 +93,16 @@ const maxObjectsPerKind = 500
 const maxNamespaces = 20
 
 /** Counts the objects in each namespace by kind. */
-const namespaceEffects: Effect = async (ctx, targets) => {
+const namespaceEffects: EffectFn = async (ctx, targets) => {
   const infos = getDeletableKinds(ctx).filter(({ namespaced }) => namespaced)
   const results = await mapConcurrent(targets.slice(0, maxNamespaces), 1, async ({ ref: { name } }) => {
-    const counts = await mapConcurrent(infos, 6, async info => ({
+    const listings = await mapConcurrent(infos, 6, async info => ({
       info,
       ...(await listKind(ctx, info, { namespace: name, metadataOnly: true, limit: maxObjectsPerKind })),
     }))
     return {
-      consequences: [describeContents(name, counts), ...(await getNamespacePvcEffects(ctx, name))],
-      contents: counts.flatMap(({ found }) => found),
+      consequences: [describeContents(name, listings), ...(await getNamespacePvcEffects(ctx, name))],
+      contents: listings.flatMap(({ found }) => found),
     }
   })
   const uncounted = consequenceIfAny(
@@ -115,10 +118,10 @@ const namespaceEffects: Effect = async (ctx, targets) => {
 
 function describeContents(
   namespace: string,
-  counts: readonly (Listing & { readonly info: ResourceInfo })[],
+  listings: readonly (Listing & { readonly info: ResourceInfo })[],
 ): Consequence {
-  const nonEmpty = counts.filter(({ total }) => total > 0).sort((a, b) => b.total - a.total)
-  const unlisted = counts.filter(({ listError }) => listError !== null).map(({ info }) => info.resource)
+  const nonEmpty = listings.filter(({ total }) => total > 0).sort((a, b) => b.total - a.total)
+  const unlisted = listings.filter(({ listError }) => listError !== null).map(({ info }) => info.resource)
   const summary = nonEmpty.map(({ info, total }) => pluralize(total, info.kind, pluralOf(info))).join(', ')
   const text =
     summary === '' && unlisted.length === 0
@@ -158,14 +161,14 @@ async function describeDataLoss(
     const volume = found.find(({ ref }) => ref.name === name)
     return textAt(volume?.object, 'spec', 'persistentVolumeReclaimPolicy')
   }
-  const lost = bound.filter(pvc => policyOf(pvc) === 'Delete')
+  const atRisk = bound.filter(pvc => policyOf(pvc) === 'Delete')
   const retained = bound.filter(pvc => policyOf(pvc) === 'Retain')
-  const unknownCount = bound.length - lost.length - retained.length
+  const unknownCount = bound.length - atRisk.length - retained.length
   return [
     ...consequenceIfAny(
-      lost,
+      atRisk,
       'danger',
-      `The data in ${pluralize(lost.length, 'PVC')} will be lost because the reclaim policy is Delete.`,
+      `The data in ${pluralize(atRisk.length, 'PVC')} will be lost because the reclaim policy is Delete.`,
     ),
     ...consequenceIfAny(
       retained,
@@ -179,7 +182,7 @@ async function describeDataLoss(
   ]
 }
 
-const pvcEffects: Effect = async (ctx, targets) => {
+const pvcEffects: EffectFn = async (ctx, targets) => {
   const consumers = await listConsumers(ctx, targets, usesPvc)
   return [
     ...(await describeDataLoss(ctx, targets)),
@@ -191,24 +194,24 @@ const pvcEffects: Effect = async (ctx, targets) => {
   ]
 }
 
-const volumeEffects: Effect = async (_ctx, targets) => {
+const volumeEffects: EffectFn = async (_ctx, targets) => {
   const bound = targets.filter(({ object }) => textAt(object, 'status', 'phase') === 'Bound')
-  const text = (volume: Target): string =>
+  const describe = (volume: Target): string =>
     `PersistentVolume ${volume.ref.name} will stay Terminating until PVC ${textAt(volume.object, 'spec', 'claimRef', 'namespace')}/${textAt(volume.object, 'spec', 'claimRef', 'name')} is deleted. Its reclaim policy is ${textAt(volume.object, 'spec', 'persistentVolumeReclaimPolicy')}.`
-  const lost = targets.filter(
+  const atRisk = targets.filter(
     ({ object }) => textAt(object, 'spec', 'persistentVolumeReclaimPolicy') === 'Delete',
   )
   return [
     ...consequenceIfAny(
-      lost,
+      atRisk,
       'danger',
       "The volume's data may be lost because the reclaim policy is Delete.",
     ),
-    ...bound.slice(0, 20).map(volume => createConsequence('warning', text(volume), [volume])),
+    ...bound.slice(0, 20).map(volume => createConsequence('warning', describe(volume), [volume])),
   ]
 }
 
-const nodeEffects: Effect = async (ctx, targets) => {
+const nodeEffects: EffectFn = async (ctx, targets) => {
   const listing = await listNodePods(ctx, targets, true)
   const pods = listing.found
   return [
@@ -226,7 +229,7 @@ const nodeEffects: Effect = async (ctx, targets) => {
   ]
 }
 
-const serviceEffects: Effect = async (_ctx, targets) => {
+const serviceEffects: EffectFn = async (_ctx, targets) => {
   const loadBalancers = targets.filter(({ object }) => textAt(object, 'spec', 'type') === 'LoadBalancer')
   const withClusterIp = targets.filter(
     ({ object }) => !['', 'None'].includes(textAt(object, 'spec', 'clusterIP')),
@@ -245,26 +248,26 @@ const serviceEffects: Effect = async (_ctx, targets) => {
   ]
 }
 
-const serviceAccountEffects: Effect = async (ctx, targets) => {
+const serviceAccountEffects: EffectFn = async (ctx, targets) => {
   const usesServiceAccount = ({ object }: Target, serviceAccount: Target): boolean =>
     (textAt(object, 'spec', 'serviceAccountName') || 'default') === serviceAccount.ref.name
-  const running = await listConsumers(ctx, targets, usesServiceAccount)
+  const consumers = await listConsumers(ctx, targets, usesServiceAccount)
   return consequenceIfAny(
-    running,
+    consumers,
     'danger',
-    `This ServiceAccount is used by ${pluralize(running.length, 'Pod')}. The ServiceAccount’s tokens will become invalid, and new Pods cannot use it until it is recreated.`,
+    `This ServiceAccount is used by ${pluralize(consumers.length, 'Pod')}. The ServiceAccount’s tokens will become invalid, and new Pods cannot use it until it is recreated.`,
   )
 }
 
-const statefulSetEffects: Effect = async (_ctx, targets) => {
-  const policy = ({ object }: Target): string =>
+const statefulSetEffects: EffectFn = async (_ctx, targets) => {
+  const policyOf = ({ object }: Target): string =>
     textAt(object, 'spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted') || 'Retain'
   const withPvcs = targets.filter(({ object }) => listAt(object, 'spec', 'volumeClaimTemplates').length > 0)
-  const lost = withPvcs.filter(target => policy(target) === 'Delete')
-  const retained = withPvcs.filter(target => policy(target) !== 'Delete')
+  const atRisk = withPvcs.filter(target => policyOf(target) === 'Delete')
+  const retained = withPvcs.filter(target => policyOf(target) !== 'Delete')
   return [
     ...consequenceIfAny(
-      lost,
+      atRisk,
       'danger',
       "The StatefulSet's PVCs will also be deleted because of its PVC retention policy.",
     ),
@@ -272,7 +275,7 @@ const statefulSetEffects: Effect = async (_ctx, targets) => {
   ]
 }
 
-const crdEffects: Effect = async (ctx, targets) => {
+const crdEffects: EffectFn = async (ctx, targets) => {
   const results = await mapConcurrent(targets, 4, async target => {
     const kind = textAt(target.object, 'spec', 'names', 'kind')
     const groupKind = { group: textAt(target.object, 'spec', 'group'), kind }
@@ -304,7 +307,7 @@ const crdEffects: Effect = async (ctx, targets) => {
 }
 
 /** Unlike eviction, deletion ignores PodDisruptionBudgets. */
-const podEffects: Effect = async (ctx, targets) => {
+const podEffects: EffectFn = async (ctx, targets) => {
   const pdbs = await loadPdbs(ctx, targets)
   const blocked = targets.filter(target => evaluateEviction(target, pdbs).type !== 'allowed')
   return consequenceIfAny(
@@ -314,7 +317,7 @@ const podEffects: Effect = async (ctx, targets) => {
   )
 }
 
-const configEffects: Effect = async (ctx, targets) => {
+const configEffects: EffectFn = async (ctx, targets) => {
   const { atStart, mounted } = await findConsumerPods(ctx, targets)
   const pods = [...atStart, ...mounted]
   return consequenceIfAny(
@@ -324,7 +327,7 @@ const configEffects: Effect = async (ctx, targets) => {
   )
 }
 
-const apiServiceEffects: Effect = async ({ api }, targets) => {
+const apiServiceEffects: EffectFn = async ({ api }, targets) => {
   const { resources } = api.discovery.get()
   return targets.map(target => {
     const group = textAt(target.object, 'spec', 'group')
@@ -350,7 +353,7 @@ const validatingEffect = staticEffect(
 )
 const mutatingEffect = staticEffect('warning', 'Requests will no longer be mutated by this configuration.')
 
-const effectsByKind: Readonly<Record<string, Effect>> = {
+const effectsByKind: Readonly<Record<string, EffectFn>> = {
   '/Namespace': namespaceEffects,
   '/PersistentVolumeClaim': pvcEffects,
   '/PersistentVolume': volumeEffects,

@@ -34,10 +34,10 @@ export class FinalizerOwners {
     const known = findKnownFinalizer(name)
     if (known !== null) return { name, ...known, ...(await this.#checkLiveness(known.liveness)) }
     const fieldManagers = this.#getFieldManagers(name, target)
-    const setBy = fieldManagers.length === 0 ? '' : `; field manager: ${fieldManagers.join(', ')}`
+    const managerNote = fieldManagers.length === 0 ? '' : `; field manager: ${fieldManagers.join(', ')}`
     return {
       name,
-      owner: `an unknown controller${setBy}`,
+      owner: `an unknown controller${managerNote}`,
       waitsFor: 'Gatehouse has no information about this finalizer.',
       removalRisk:
         'Resources that the controller would clean up may be left behind, inside or outside the cluster.',
@@ -69,15 +69,15 @@ export class FinalizerOwners {
 
   async #readLease(name: string): Promise<Liveness> {
     const { api, signal, clock } = this.#ctx
-    const leases = api.findKind('coordination.k8s.io', 'Lease')
+    const leaseInfo = api.findKind('coordination.k8s.io', 'Lease')
     try {
-      if (leases === null) return unknownLiveness
-      const lease = await api.get({ resource: leases, namespace: 'kube-system', name }, signal)
-      const age = clock.now() - Date.parse(textAt(lease, 'spec', 'renewTime'))
-      if (Number.isNaN(age)) return unknownLiveness
-      return age < staleLeaseMs
-        ? { state: `running, Lease renewed ${formatAge(age)} ago`, isAlive: true }
-        : { state: `probably not running, Lease last renewed ${formatAge(age)} ago`, isAlive: false }
+      if (leaseInfo === null) return unknownLiveness
+      const lease = await api.get({ resource: leaseInfo, namespace: 'kube-system', name }, signal)
+      const ageMs = clock.now() - Date.parse(textAt(lease, 'spec', 'renewTime'))
+      if (Number.isNaN(ageMs)) return unknownLiveness
+      return ageMs < staleLeaseMs
+        ? { state: `running, Lease renewed ${formatAge(ageMs)} ago`, isAlive: true }
+        : { state: `probably not running, Lease last renewed ${formatAge(ageMs)} ago`, isAlive: false }
     } catch (error) {
       if (!isAppError(error) || signal.aborted) throw error
       return unknownLiveness

@@ -17,18 +17,18 @@ export async function previewDeletion(
   options: DeletionOptions,
 ): Promise<DeletionPreview> {
   const owners = targets.filter(target => effectivePropagation(target, options.propagation) !== 'Orphan')
-  const orphaning = targets.filter(target => !owners.includes(target))
+  const orphanOwners = targets.filter(target => !owners.includes(target))
   const effects = await getDeletionEffects(ctx, targets)
   // Skip a Namespace's contents, whose dependents are in the same namespace and already counted.
   // A CRD's custom resources can own objects of other kinds, so they are scanned.
-  const contained = ctx.info.kind === 'Namespace' ? [] : effects.contents
-  const { deleted, retained, unreadable, truncated } = await findDependents(ctx, [...owners, ...contained])
-  const orphans = await findDependents(ctx, orphaning)
+  const contents = ctx.info.kind === 'Namespace' ? [] : effects.contents
+  const { deleted, retained, unreadable, truncated } = await findDependents(ctx, [...owners, ...contents])
+  const orphans = await findDependents(ctx, orphanOwners)
   const consequences = [
     ...(options.grace === 0 && ctx.info.kind === 'Pod' ? [zeroGracePeriodWarning()] : []),
     ...describeDeleted(deleted, options),
     ...describeRetained(retained),
-    ...describeOrphans(orphans, orphaning, options),
+    ...describeOrphans(orphans, orphanOwners, options),
     ...effects.consequences,
     ...(await getDependentEffects(ctx, deleted)),
     ...describeReplacements(targets),

@@ -62,12 +62,12 @@ function createRequest(target: Target, names: readonly string[]): PlannedRequest
     const overrides = { method: 'PUT', noUndoReason: irreversibleMessage } as const
     return actionRequest(target, title, 'finalize', { ...object, metadata, spec }, overrides)
   }
-  const steps = replaceIfUnchanged(
+  const patch = replaceIfUnchanged(
     object,
     ['metadata', 'finalizers'],
     remaining.length === 0 ? undefined : remaining,
   )
-  return patchRequest(target, title, 'json', steps, { undo: 'none', noUndoReason: irreversibleMessage })
+  return patchRequest(target, title, 'json', patch, { undo: 'none', noUndoReason: irreversibleMessage })
 }
 
 async function describeRisks(

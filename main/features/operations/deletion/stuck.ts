@@ -70,8 +70,8 @@ async function findNamespaceBlockers(ctx: OperationContext, target: Target): Pro
   const conditions = listAt(target.object, 'status', 'conditions').filter(
     condition => textAt(condition, 'status') === 'True',
   )
-  const isRemaining = conditions.some(condition => textAt(condition, 'type').endsWith('Remaining'))
-  const remaining = isRemaining ? await listRemainingObjects(ctx, target.ref.name) : []
+  const hasContent = conditions.some(condition => textAt(condition, 'type').endsWith('Remaining'))
+  const remaining = hasContent ? await listRemainingObjects(ctx, target.ref.name) : []
   const unavailable = await listUnavailableApiServices(ctx)
   return conditions.flatMap(condition => {
     const type = textAt(condition, 'type')
@@ -127,15 +127,15 @@ async function findPodBlockers(
   if (node === '' || info === null) return []
   const nodeTarget = { kind: 'Node', ref: toRef(info, '', node) }
   try {
-    const ready = findCondition(await ctx.api.get(nodeTarget.ref, ctx.signal), 'Ready')
-    if (textAt(ready, 'status') === 'True') {
+    const readyCondition = findCondition(await ctx.api.get(nodeTarget.ref, ctx.signal), 'Ready')
+    if (textAt(readyCondition, 'status') === 'True') {
       const text = `The grace period expired ${formatAge(-remainingMs)} ago. Node ${node} is Ready, but its kubelet has not terminated the Pod. Check the kubelet log.`
       return finalizersOf(object).length > 0 ? [] : [createConsequence('warning', text, [nodeTarget])]
     }
     return [
       createConsequence(
         'danger',
-        `Node ${node} is not ready (${textAt(ready, 'reason') || 'reason unknown'}), so its kubelet cannot confirm that the Pod terminated. Recover the node. If the machine is permanently down, delete the Node or add the taint node.kubernetes.io/out-of-service.`,
+        `Node ${node} is not ready (${textAt(readyCondition, 'reason') || 'reason unknown'}), so its kubelet cannot confirm that the Pod terminated. Recover the node. If the machine is permanently down, delete the Node or add the taint node.kubernetes.io/out-of-service.`,
         [nodeTarget],
       ),
     ]

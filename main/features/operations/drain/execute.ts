@@ -94,9 +94,9 @@ async function cordonNode(
       const text = `The Pod was not evicted because node ${node.ref.name} is not cordoned.`
       return operationError('NotCordoned', text).body
     }
-    const planned = new Set(drain.pods.map(({ object }) => object.metadata.uid))
+    const plannedUids = new Set(drain.pods.map(({ object }) => object.metadata.uid))
     const newPods = (await drain.listPodsToEvict(node, ctx.signal)).filter(
-      ({ object }) => !planned.has(object.metadata.uid),
+      ({ object }) => !plannedUids.has(object.metadata.uid),
     )
     if (newPods.length === 0) return null
     const text = `The node is cordoned, but ${pluralize(newPods.length, 'Pod')} scheduled after your review will not be evicted: ${newPods.map(({ ref }) => `${ref.namespace}/${ref.name}`).join(', ')}. Drain the node again.`
@@ -160,7 +160,7 @@ class DrainRun {
       }
       if (result.type === 'rejected') return this.#handleRejection(index, pod, result.error)
       this.#run.set(index, { phase: 'held', note: result.text })
-      if (await this.#pause(delays.next().value, pod)) continue
+      if (await this.#waitToRetry(delays.next().value, pod)) continue
       this.#failWithTimeout(index, result.text)
       return false
     }
@@ -204,9 +204,9 @@ class DrainRun {
       note: `Evicted. Waiting up to ${pluralize(graceSeconds, 'second')} for the Pod to terminate.`,
     })
     const overdueAt = this.#ctx.clock.elapsed() + graceSeconds * 1000 + terminationSlackMs
-    const isInTime = await this.#tracker.waitForDeletion(pod, Math.min(overdueAt, this.#deadline))
-    const note = `The Pod was evicted but is still terminating.${isInTime ? '' : await this.#explainDelay(pod)}`
-    if (!isInTime) this.#run.set(index, { phase: 'held', note })
+    const wasDeleted = await this.#tracker.waitForDeletion(pod, Math.min(overdueAt, this.#deadline))
+    const note = `The Pod was evicted but is still terminating.${wasDeleted ? '' : await this.#explainDelay(pod)}`
+    if (!wasDeleted) this.#run.set(index, { phase: 'held', note })
     const isGone = await this.#tracker.waitForDeletion(pod, this.#deadline)
     if (isGone) this.#run.set(index, { phase: 'done', note: 'Evicted and terminated.' })
     else if (!this.#ctx.signal.aborted) this.#failWithTimeout(index, note)
@@ -225,11 +225,11 @@ class DrainRun {
   }
 
   /** Returns false if the drain's deadline has passed. */
-  async #pause(delayMs: number, pod: Target): Promise<boolean> {
-    const until = this.#ctx.clock.elapsed() + delayMs
+  async #waitToRetry(delayMs: number, pod: Target): Promise<boolean> {
+    const retryAt = this.#ctx.clock.elapsed() + delayMs
     if (this.#deadline <= this.#ctx.clock.elapsed()) return false
-    await this.#tracker.waitForDeletion(pod, Math.min(until, this.#deadline))
-    return until <= this.#deadline || this.#tracker.isDeleted(pod)
+    await this.#tracker.waitForDeletion(pod, Math.min(retryAt, this.#deadline))
+    return retryAt <= this.#deadline || this.#tracker.isDeleted(pod)
   }
 
   #failWithTimeout(index: number, text: string): void {

@@ -32,8 +32,8 @@ const pdb = ({ name = 'b', spec = {}, status = {}, generation = 1 }: PdbOverride
   )
 const evaluate = (
   target: ReturnType<typeof pod>,
-  ...all: readonly ReturnType<typeof pdb>[]
-): EvictionVerdict => evaluateEviction(target, { all, pending: [], listError: null })
+  ...pdbs: readonly ReturnType<typeof pdb>[]
+): EvictionVerdict => evaluateEviction(target, { all: pdbs, pending: [], listError: null })
 const textOf = (verdict: EvictionVerdict): string => (verdict.type === 'allowed' ? '' : verdict.text)
 
 describe('evaluateEviction', () => {
@@ -104,8 +104,8 @@ describe('evaluateEviction', () => {
       pod(),
       [pdb({ spec: { unhealthyPodEvictionPolicy: 'AlwaysAllow' } })],
     ],
-  ])('%s', (_rule, type, target, all) => {
-    expect(evaluate(target, ...all).type).toBe(type)
+  ])('%s', (_rule, type, target, pdbs) => {
+    expect(evaluate(target, ...pdbs).type).toBe(type)
   })
 
   it('reports the message of a PDB that failed to sync', () => {
@@ -131,10 +131,15 @@ describe('evaluateEviction', () => {
       /Pod web-2 has not started \(ErrImagePull\)/,
     ],
     ['other', '', {}, /Currently healthy: 2 of 3\.$/],
-  ])('describes only the pending Pods that the PDB selects (app %s, node "%s")', (app, nodeName, status, text) => {
-    const pending = [targetFixture('Pod', { spec: { nodeName }, status }, { name: 'web-2', labels: { app } })]
-    expect(textOf(evaluateEviction(pod(), { all: [pdb()], pending, listError: null }))).toMatch(text)
-  })
+  ])(
+    'describes only the pending Pods that the PDB selects (app %s, node "%s")',
+    (app, nodeName, status, text) => {
+      const pending = [
+        targetFixture('Pod', { spec: { nodeName }, status }, { name: 'web-2', labels: { app } }),
+      ]
+      expect(textOf(evaluateEviction(pod(), { all: [pdb()], pending, listError: null }))).toMatch(text)
+    },
+  )
 
   it("includes the PDB's name and counts in the message", () => {
     expect(textOf(evaluate(pod(), pdb()))).toBe(

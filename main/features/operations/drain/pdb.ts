@@ -43,8 +43,8 @@ export async function loadPdbs(ctx: OperationContext, pods: readonly Target[]): 
 }
 
 /** In policy/v1, an empty selector matches all Pods and a null selector matches none. */
-function findMatchingPdbs(pod: Target, all: readonly Target[]): readonly Target[] {
-  return all.filter(({ ref, object }) => {
+function findMatchingPdbs(pod: Target, pdbs: readonly Target[]): readonly Target[] {
+  return pdbs.filter(({ ref, object }) => {
     const selector = at(object, 'spec', 'selector')
     if (ref.namespace !== pod.ref.namespace || typeof selector !== 'object' || selector === null) return false
     const parsed = toLabelSelector(selector)
@@ -88,7 +88,7 @@ export function getDisruptionsAllowed(pdb: Target): number {
   return getPdbStatus(pdb).allowed
 }
 
-function evaluatePdb(pdb: Target, isPodReady: boolean, pending: readonly Target[]): EvictionVerdict {
+function evaluatePdb(pdb: Target, isReady: boolean, pending: readonly Target[]): EvictionVerdict {
   const { object, ref } = pdb
   const { allowed, healthy, desired, expected } = getPdbStatus(pdb)
   const pdbs = [pdb]
@@ -113,7 +113,7 @@ function evaluatePdb(pdb: Target, isPodReady: boolean, pending: readonly Target[
     const text = `PodDisruptionBudget ${ref.name} (${formatPdbRule(pdb)}) never allows eviction because it requires ${expected === 1 ? 'its only Pod' : `all ${expected} Pods`} to be healthy. Change the PodDisruptionBudget${scalingHelps ? ' or add replicas' : ''}.`
     return { type: 'blocked', text, pdbs }
   }
-  const unreadyHint = isPodReady
+  const unreadyHint = isReady
     ? ''
     : ' This Pod is not ready. To allow its eviction, set the PodDisruptionBudget’s unhealthyPodEvictionPolicy to AlwaysAllow.'
   const text = `PodDisruptionBudget ${ref.name} (${formatPdbRule(pdb)}) requires ${pluralize(desired, 'healthy Pod')}. Currently healthy: ${healthy} of ${expected}.${unreadyHint}${describePendingPods(pdb, pending)}`
@@ -125,8 +125,8 @@ function describePendingPods(pdb: Target, pending: readonly Target[]): string {
   const matchingPods = pending.filter(pod => findMatchingPdbs(pod, [pdb]).length > 0)
   const unscheduled = matchingPods.find(({ object }) => textAt(object, 'spec', 'nodeName') === '')
   if (unscheduled !== undefined) {
-    const scheduled = findCondition(unscheduled.object, 'PodScheduled')
-    const message = textAt(scheduled, 'message')
+    const condition = findCondition(unscheduled.object, 'PodScheduled')
+    const message = textAt(condition, 'message')
     return ` Pod ${unscheduled.ref.name} is not scheduled${message === '' ? '' : ` (${message})`}. If it stays Pending, add or uncordon a node, or change the PodDisruptionBudget.`
   }
   const [first] = matchingPods

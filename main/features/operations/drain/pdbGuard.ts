@@ -26,10 +26,10 @@ export class PdbGuard {
 
   /** Calls `evict` if the PDBs allow it, and returns the verdict. Errors from `evict` propagate. */
   async evictIfAllowed(pod: Target, evict: () => Promise<void>): Promise<EvictionVerdict> {
-    const first = await this.#evaluate(pod)
-    if (first.type === 'allowed' && first.pdb === null) {
+    const initialVerdict = await this.#evaluate(pod)
+    if (initialVerdict.type === 'allowed' && initialVerdict.pdb === null) {
       await evict()
-      return first
+      return initialVerdict
     }
     const release = await this.#getLock(pod).acquire(this.#ctx.signal)
     try {

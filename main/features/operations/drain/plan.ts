@@ -50,18 +50,18 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
   const evictable = evaluated.filter(
     ({ skipReason, verdict }) => skipReason === null && verdict.type !== 'blocked',
   )
-  const cordons = targets.found.filter(node => !isCordoned(node))
-  if (evictable.length + cordons.length === 0) throw nothingToDrainError(evaluated)
+  const toCordon = targets.found.filter(node => !isCordoned(node))
+  if (evictable.length + toCordon.length === 0) throw nothingToDrainError(evaluated)
   // Pods that cannot be evicted also get a step, so that the run does not succeed while they remain.
   const toEvict = [
     ...evictable,
     ...evaluated.filter(entry => !isNodeBound(entry.skipReason) && !evictable.includes(entry)),
   ]
   const requests: readonly PlannedRequest[] = [
-    ...cordons.map(node => cordonRequest(node, true)),
+    ...toCordon.map(node => cordonRequest(node, true)),
     ...toEvict.map(entry => ({
       ...createEvictionRequest(entry.pod, drain.grace),
-      after: cordons.flatMap((node, index) => (node.ref.name === nodeOf(entry.pod) ? [index] : [])),
+      after: toCordon.flatMap((node, index) => (node.ref.name === nodeOf(entry.pod) ? [index] : [])),
       // Skip the dry run if a PDB may reject it now. The plan already warns about the wait.
       dryRun:
         entry.verdict.type === 'delayed' || pdbs.listError !== null ? ('none' as const) : ('query' as const),
@@ -72,7 +72,7 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
     title: formatTitle('Drain', ctx.info, refsOf(targets)),
     requests,
     consequences: [
-      ...describeEvictions(evictable, cordons),
+      ...describeEvictions(evictable, toCordon),
       ...describeSkipped(evaluated),
       ...describePdbBlocks(evaluated, pdbs),
       ...unmanagedPodWarnings(evictable.map(({ pod }) => pod)),
@@ -83,7 +83,7 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
     ],
     execute: createDrainExecutor(ctx, {
       nodes: targets.found,
-      cordonCount: cordons.length,
+      cordonCount: toCordon.length,
       pods: toEvict.map(({ pod }) => pod),
       listPodsToEvict: async (node, signal) =>
         (await classifyPods({ ...ctx, signal }, [node], drain))
@@ -139,24 +139,24 @@ function nothingToDrainError(evaluated: readonly ClassifiedPod[]) {
 
 function describeEvictions(
   evictable: readonly ClassifiedPod[],
-  cordons: readonly Target[],
+  toCordon: readonly Target[],
 ): readonly Consequence[] {
   const pods = evictable.map(({ pod }) => pod)
-  const cordon =
-    cordons.length === 0
+  const cordonNote =
+    toCordon.length === 0
       ? ''
-      : ` ${cordons.map(({ ref }) => ref.name).join(', ')} will be cordoned first and stay cordoned.`
-  const finished = pods.filter(({ object }) =>
+      : ` ${toCordon.map(({ ref }) => ref.name).join(', ')} will be cordoned first and stay cordoned.`
+  const finishedCount = pods.filter(({ object }) =>
     ['Succeeded', 'Failed'].includes(textAt(object, 'status', 'phase')),
   ).length
   const finishedNote =
-    finished === 0
+    finishedCount === 0
       ? ''
-      : ` This includes ${pluralize(finished, 'terminated Pod')}. Evicting a terminated Pod also deletes its logs.`
+      : ` This includes ${pluralize(finishedCount, 'terminated Pod')}. Evicting a terminated Pod also deletes its logs.`
   return [
     createConsequence(
       'warning',
-      `${pluralize(pods.length, 'Pod')} will be evicted.${finishedNote}${cordon}`,
+      `${pluralize(pods.length, 'Pod')} will be evicted.${finishedNote}${cordonNote}`,
       pods,
     ),
   ]
@@ -196,8 +196,8 @@ function describePdbBlocks(
     ...[...Map.groupBy(blocked, ({ text }) => text)].map(([text, group]) => {
       const pods = group.map(({ pod }) => pod)
       const isBlocked = group[0]?.type === 'blocked'
-      const head = `${pluralize(pods.length, 'Pod')} ${isBlocked ? 'cannot be evicted' : 'must wait for eviction'}.`
-      return createConsequence(isBlocked ? 'danger' : 'warning', `${head} ${text}`, pods)
+      const summary = `${pluralize(pods.length, 'Pod')} ${isBlocked ? 'cannot be evicted' : 'must wait for eviction'}.`
+      return createConsequence(isBlocked ? 'danger' : 'warning', `${summary} ${text}`, pods)
     }),
     ...describePdbLimits(candidates),
     ...warningIf(
@@ -209,11 +209,11 @@ function describePdbBlocks(
 
 /** Describes PDBs that allow only some of their Pods to be evicted at a time. */
 function describePdbLimits(candidates: readonly ClassifiedPod[]): readonly Consequence[] {
-  const pods = new Map<Target, Target[]>()
+  const podsByPdb = new Map<Target, Target[]>()
   for (const { pod, verdict } of candidates)
     if (verdict.type === 'allowed' && verdict.pdb !== null)
-      pods.set(verdict.pdb, [...(pods.get(verdict.pdb) ?? []), pod])
-  return [...pods]
+      podsByPdb.set(verdict.pdb, [...(podsByPdb.get(verdict.pdb) ?? []), pod])
+  return [...podsByPdb]
     .filter(([pdb, coveredPods]) => coveredPods.length > getDisruptionsAllowed(pdb))
     .map(([pdb, coveredPods]) =>
       createConsequence(

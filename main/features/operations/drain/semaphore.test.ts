@@ -25,10 +25,10 @@ it('does not leak a permit when a waiter aborts', async () => {
   const semaphore = new Semaphore(1)
   const release = await semaphore.acquire(signal)
   const controller = new AbortController()
-  const aborted = semaphore.acquire(controller.signal)
+  const abortedWaiter = semaphore.acquire(controller.signal)
   const nextWaiter = semaphore.acquire(signal)
   controller.abort()
-  await expect(aborted).rejects.toThrow()
+  await expect(abortedWaiter).rejects.toThrow()
   release()
   const releaseNext = await nextWaiter
   releaseNext()

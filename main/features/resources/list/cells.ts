@@ -15,7 +15,7 @@ export class CellReader {
   readonly names: readonly string[] // Lowercase column names.
   /** A duration column that counts up while another column has a given value, as for a running Job. */
   readonly #tickingWhile: KindInfo['tickingWhile']
-  readonly #isAge: readonly boolean[]
+  readonly #isAgeColumn: readonly boolean[]
   readonly #creationColumn: number
   readonly #durationColumn: number
   readonly #statusColumn: number
@@ -27,10 +27,10 @@ export class CellReader {
     this.#tickingWhile = tickingWhile
     const names = columns.map(({ name }) => name.toLowerCase())
     this.names = names
-    const ages = ['age', 'last seen', 'first seen', ...ageColumns]
+    const ageNames = ['age', 'last seen', 'first seen', ...ageColumns]
     // The Created At column of RBAC kinds and CRDs has the type `date` but contains a timestamp.
-    this.#isAge = names.map(
-      (name, index) => ages.includes(name) || (columns[index]?.type === 'date' && name !== 'created at'),
+    this.#isAgeColumn = names.map(
+      (name, index) => ageNames.includes(name) || (columns[index]?.type === 'date' && name !== 'created at'),
     )
     this.#creationColumn = names.indexOf('age')
     this.#durationColumn = tickingWhile ? names.indexOf(tickingWhile.age) : -1
@@ -40,7 +40,7 @@ export class CellReader {
       name,
       description,
       priority,
-      type: this.#isAge[index] ? 'date' : toColumnType(type),
+      type: this.#isAgeColumn[index] ? 'date' : toColumnType(type),
     }))
   }
 
@@ -74,7 +74,7 @@ export class CellReader {
     const pool = this.#columnPools[index] ?? this.#sharedPool
     if (typeof value !== 'string') return intern(pool, JSON.stringify(value))
     if (value === item.name) return item.name
-    if (this.#isAge[index]) return ageToTimestamp(value, item.created, now) ?? intern(pool, value)
+    if (this.#isAgeColumn[index]) return ageToTimestamp(value, item.created, now) ?? intern(pool, value)
     if (index === this.#durationColumn && item.cells[this.#statusColumn] === this.#tickingWhile?.value) {
       const age = parseAge(value)
       if (age !== null) return { prefix: '', since: now - age, suffix: '' }

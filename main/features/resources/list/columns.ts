@@ -54,7 +54,7 @@ export class ViewColumns {
   }
 
   toRow(row: StoredRow): Row {
-    const { store, namespace, name, uid, created, deleting, changed } = row
+    const { store, namespace, name, uid, created, deleting, changed: changedAt } = row
     const indexes = this.#cellIndexes.get(store) ?? []
     const cells: Cell[] = []
     if (this.#showContext) cells.push(this.#contextName(store.context))
@@ -71,7 +71,7 @@ export class ViewColumns {
       cells,
       created,
       deleting,
-      changed,
+      changedAt,
       ...(health && { health }),
     }
   }

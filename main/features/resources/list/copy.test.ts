@@ -11,7 +11,7 @@ const row = (...cells: Cell[]): Row => ({
   cells,
   created: 0,
   deleting: false,
-  changed: 0,
+  changedAt: 0,
 })
 const columns = [
   { name: 'Name', description: '', type: 'string', priority: 0 },

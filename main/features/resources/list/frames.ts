@@ -2,9 +2,9 @@ import type { Clock, Timer } from '#shared/async/index.ts'
 import type {
   Column,
   Contract,
-  OpenState,
   ParamsOf,
   SourceStatus,
+  StreamSource,
   TableFrame,
   UpdateOf,
 } from '#shared/ipc/index.ts'
@@ -35,7 +35,7 @@ interface FrameState {
 }
 
 /** Streams a view's visible window as frames. */
-export class ViewFrames implements OpenState<ViewUpdate, TableFrame> {
+export class ViewFrames implements StreamSource<ViewUpdate, TableFrame> {
   readonly #view: View
   readonly #clock: Clock
   readonly #notify: () => void
@@ -60,22 +60,22 @@ export class ViewFrames implements OpenState<ViewUpdate, TableFrame> {
   /** Returns nothing during a re-sort, so the client keeps its current rows. */
   take(): TableFrame | undefined {
     if (this.#view.isSorting) return undefined
-    const next = this.#state()
+    const next = this.#captureState()
     const previous = this.#lastSent
     this.#lastSent = next
-    const rows = next.keys.filter(
+    const changedKeys = next.keys.filter(
       key => previous?.rows.get(key) !== next.rows.get(key) || previous?.columns !== next.columns,
     )
-    if (previous !== null && rows.length === 0 && isSame(previous, next)) return undefined
+    if (previous !== null && changedKeys.length === 0 && isSame(previous, next)) return undefined
     return {
       columns: next.columns,
       start: next.start,
       keys: next.keys,
-      rows: rows.flatMap(key => {
+      rows: changedKeys.flatMap(key => {
         const row = next.rows.get(key)
         return row === undefined ? [] : [this.#view.toRow(row)]
       }),
-      matching: next.matching,
+      matchCount: next.matching,
       total: next.total,
       sources: next.statuses,
       changesPerSecond: next.changesPerSecond,
@@ -95,16 +95,16 @@ export class ViewFrames implements OpenState<ViewUpdate, TableFrame> {
     this.#view.close()
   }
 
-  #state(): FrameState {
+  #captureState(): FrameState {
     const view = this.#view
     // Clamp the window, because rows may have been removed since it was requested.
-    const start = Math.max(0, Math.min(this.#window.start, view.matching - this.#window.count))
+    const start = Math.max(0, Math.min(this.#window.start, view.matchCount - this.#window.count))
     const rows = new Map(view.rows(start, this.#window.count).map(row => [rowKey(row), row]))
     return {
       rows,
       keys: [...rows.keys()],
       columns: view.columns,
-      matching: view.matching,
+      matching: view.matchCount,
       total: view.total,
       statuses: view.statuses,
       changesPerSecond: view.changesPerSecond,

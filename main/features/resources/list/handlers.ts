@@ -20,7 +20,7 @@ export function createTableHandlers(options: {
   readonly contextLabel?: (context: ContextId) => string
   /** Removes Secret values before an object leaves the main process. */
   readonly redact: (ref: ObjectRef, object: KubeObject) => KubeObject
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
   /** Supplies sortable numeric columns that are not part of the server's rows. */
   readonly watchMetric?: WatchMetric
 }): HandlersOf<'tables'> {

@@ -22,27 +22,27 @@ export async function fetchLabelTerms(
   const items = page.items.slice(0, sampleSize)
   return {
     labels: rankLabels(items),
-    sampled: items.length,
+    sampleSize: items.length,
     isComplete: page.continue === '',
   }
 }
 
 /** Returns the most frequent keys and values. Uses Maps because the keys are untrusted. */
 export function rankLabels(items: readonly unknown[]): LabelTerms['labels'] {
-  const keys = new Map<string, Map<string, number>>()
+  const countsByKey = new Map<string, Map<string, number>>()
   for (const item of items) {
     const labels = isMapping(item) && isMapping(item.metadata) ? item.metadata.labels : undefined
     if (!isMapping(labels)) continue
     for (const [key, value] of Object.entries(labels)) {
       if (typeof value !== 'string') continue
-      const values = keys.get(key) ?? new Map<string, number>()
-      keys.set(key, values)
+      const values = countsByKey.get(key) ?? new Map<string, number>()
+      countsByKey.set(key, values)
       values.set(value, (values.get(value) ?? 0) + 1)
     }
   }
-  const count = (values: ReadonlyMap<string, number>) => [...values.values()].reduce((a, b) => a + b, 0)
-  return [...keys]
-    .sort(([a, left], [b, right]) => count(right) - count(left) || (a < b ? -1 : 1))
+  const sum = (values: ReadonlyMap<string, number>) => [...values.values()].reduce((a, b) => a + b, 0)
+  return [...countsByKey]
+    .sort(([a, left], [b, right]) => sum(right) - sum(left) || (a < b ? -1 : 1))
     .slice(0, maxKeys)
     .map(([key, values]) => ({ key, values: topValues(values) }))
 }

@@ -29,7 +29,7 @@ beforeEach(async () => {
     watches: createWatches({ clock: systemClock, random: () => 0.5, log: () => undefined }),
     clock: systemClock,
     redact: (_ref, object) => object,
-    onBug: error => {
+    onInternalError: error => {
       throw error
     },
   })
@@ -42,7 +42,7 @@ afterEach(async () => {
   for (const server of servers) await server.stop()
 })
 
-const common = {
+const baseParams = {
   labelSelector: '',
   fieldSelector: '',
   filter: '',
@@ -64,14 +64,14 @@ async function waitForFrame(
 ): Promise<TableFrame> {
   const view = tables['tables.view'](
     {
-      ...common,
+      ...baseParams,
       sources: contexts.map(context => createSource(context, resource)),
       window: { start: 0, count: 50 },
     },
     () => undefined,
   )
   try {
-    for (let round = 0; round < 200; round++) {
+    for (let attempt = 0; attempt < 200; attempt++) {
       const frame = view.take()
       if (frame !== undefined && predicate(frame)) return frame
       await new Promise(resolve => setTimeout(resolve, 20))
@@ -124,10 +124,10 @@ test('switches to the served version when discovery arrives late', async () => {
 })
 
 test('copies rows without waiting for closed contexts', async () => {
-  const started = performance.now()
+  const startedAt = performance.now()
   const text = await tables['tables.copy'](
     {
-      ...common,
+      ...baseParams,
       sources: ['blue', 'closed', 'green'].map(context => createSource(context)),
       format: 'names',
       keys: [],
@@ -135,7 +135,7 @@ test('copies rows without waiting for closed contexts', async () => {
     new AbortController().signal,
   )
   expect(text).toBe('a\nb')
-  reportBudget('tables.merge', performance.now() - started, 'ms', 5000)
+  reportBudget('tables.merge', performance.now() - startedAt, 'ms', 5000)
 })
 
 test('sorts rows without the column last in both directions', () => {

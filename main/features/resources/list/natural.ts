@@ -1,5 +1,5 @@
-const zero = 48
-const nine = 57
+const asciiZero = 48
+const asciiNine = 57
 
 /**
  * Case-insensitive natural order, with ties broken by code unit so that only equal strings return 0. It runs
@@ -20,18 +20,18 @@ export function compareNatural(a: string, b: string): number {
       i = endA
       j = endB
     } else {
-      const order = lower(x) - lower(y)
+      const order = toLower(x) - toLower(y)
       if (order !== 0) return order
       i++
       j++
     }
   }
-  const rest = a.length - i - (b.length - j)
-  return rest !== 0 ? rest : a < b ? -1 : 1
+  const lengthDiff = a.length - i - (b.length - j)
+  return lengthDiff !== 0 ? lengthDiff : a < b ? -1 : 1
 }
 
-const isDigit = (code: number): boolean => code >= zero && code <= nine
-const lower = (code: number): number => (code >= 65 && code <= 90 ? code + 32 : code)
+const isDigit = (code: number): boolean => code >= asciiZero && code <= asciiNine
+const toLower = (code: number): number => (code >= 65 && code <= 90 ? code + 32 : code)
 
 function endOfDigits(text: string, start: number): number {
   let end = start
@@ -49,8 +49,8 @@ function compareDigits(
 ): number {
   let i = startA
   let j = startB
-  while (i < endA && a.charCodeAt(i) === zero) i++
-  while (j < endB && b.charCodeAt(j) === zero) j++
+  while (i < endA && a.charCodeAt(i) === asciiZero) i++
+  while (j < endB && b.charCodeAt(j) === asciiZero) j++
   if (endA - i !== endB - j) return endA - i - (endB - j)
   for (; i < endA; i++, j++) {
     const order = a.charCodeAt(i) - b.charCodeAt(j)

@@ -22,8 +22,8 @@ export class Rate {
 
   #advance(now: number): void {
     const second = Math.floor(now / 1000)
-    const passed = Math.min(Math.max(second - this.#second, 0), bucketCount)
-    for (let step = 1; step <= passed; step++) this.#counts[(second - passed + step) % bucketCount] = 0
+    const elapsed = Math.min(Math.max(second - this.#second, 0), bucketCount)
+    for (let step = 1; step <= elapsed; step++) this.#counts[(second - elapsed + step) % bucketCount] = 0
     this.#second = Math.max(second, this.#second)
   }
 }

@@ -149,11 +149,11 @@ export class RowStore implements WatchStore {
   /** Rows share equal values and drop the message, so that health adds almost no memory. */
   #internHealth(item: ReceivedItem): Health | undefined {
     if (!item.finalPhase && !needsObjectForHealth(this.#info)) return undefined
-    const full = rowHealthOf(this.#info, item, name =>
+    const fullHealth = rowHealthOf(this.#info, item, name =>
       String(item.cells[this.#cellReader.names.indexOf(name)]),
     )
-    if (full === undefined) return undefined
-    const { state, reason, ready } = full
+    if (fullHealth === undefined) return undefined
+    const { state, reason, ready } = fullHealth
     const key = `${state} ${ready} ${reason}`
     const health = this.#healthPool.get(key) ?? { state, reason, ready }
     if (this.#healthPool.size < maxHealthPoolSize) this.#healthPool.set(key, health)

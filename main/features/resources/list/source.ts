@@ -77,8 +77,8 @@ export class ViewSource {
   }
 
   get statuses(): readonly SourceStatus[] {
-    if (this.#handle === null) return [this.#status(this.#target.namespace, { phase: 'waiting' })]
-    return this.#handles.map(({ shared, namespace }) => this.#status(namespace, shared.phase.get()))
+    if (this.#handle === null) return [this.#toStatus(this.#target.namespace, { phase: 'waiting' })]
+    return this.#handles.map(({ shared, namespace }) => this.#toStatus(namespace, shared.phase.get()))
   }
 
   close(): void {
@@ -90,7 +90,7 @@ export class ViewSource {
     return this.#handle === null ? [] : [this.#handle, ...(this.#fallback?.watches ?? [])]
   }
 
-  #status(namespace: string, status: SourcePhase): SourceStatus {
+  #toStatus(namespace: string, status: SourcePhase): SourceStatus {
     const { resource } = this.#servedTarget
     const isRequestedVersion = resource.version === this.#target.resource.version
     return { context: this.#context, namespace, status, ...(isRequestedVersion ? {} : { resource }) }

@@ -2,22 +2,22 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { createWatches, type Watches } from '#main/cluster/watch/index.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
-import type { HandlersOf, OpenState, TableFrame } from '#shared/ipc/index.ts'
+import type { HandlersOf, StreamSource, TableFrame } from '#shared/ipc/index.ts'
 import { pods, ScriptedServer, TestApi, TestSession } from '#test/support/watch/index.ts'
 import type { ViewParams, ViewUpdate } from './frames.ts'
 import { createTableHandlers } from './handlers.ts'
 
 let server: ScriptedServer
-let base: string
+let baseUrl: string
 let apis: Map<string, TestApi>
 let watches: Watches
 let tables: HandlersOf<'tables'>
-let stream: OpenState<ViewUpdate, TableFrame> | null
+let stream: StreamSource<ViewUpdate, TableFrame> | null
 
 beforeEach(async () => {
   server = new ScriptedServer()
-  base = await server.start()
-  apis = new Map([['blue', new TestApi(new TestSession(base, 'blue'))]])
+  baseUrl = await server.start()
+  apis = new Map([['blue', new TestApi(new TestSession(baseUrl, 'blue'))]])
   watches = createWatches({ clock: systemClock, random: () => 0.5, log: () => undefined })
   const get = (context: string) => {
     const api = apis.get(context)
@@ -29,7 +29,7 @@ beforeEach(async () => {
     watches,
     clock: systemClock,
     redact: (_ref, object) => object,
-    onBug: error => {
+    onInternalError: error => {
       throw error
     },
   })
@@ -111,13 +111,13 @@ describe('tables.view', () => {
 
   test('switches to the new session when a context is reopened', async () => {
     await waitForFrame(isLive)
-    const before = apis.get('blue')!
-    apis.set('blue', new TestApi(new TestSession(base, 'blue')))
-    before.session.setPhase('closed')
+    const oldApi = apis.get('blue')!
+    apis.set('blue', new TestApi(new TestSession(baseUrl, 'blue')))
+    oldApi.session.setPhase('closed')
     const frame = await waitForFrame(isLive)
     expect(frame.total).toBe(3)
-    expect(before.session.state.listenerCount).toBe(0)
-    before.close()
+    expect(oldApi.session.state.listenerCount).toBe(0)
+    oldApi.close()
   })
 
   test('requests only the selected namespaces', async () => {

@@ -45,10 +45,10 @@ class FakeWatches implements Watches {
   objects = (): never => {
     throw new Error('tables should not watch full objects')
   }
-  share: Watches['share'] = (api, target, kind) => {
+  share: Watches['share'] = (api, target, factory) => {
     const key = `${api.context}/${target.namespace}`
     const phase = this.phases.get(key) ?? new Observable<SourcePhase>({ phase: 'live' })
-    const store = this.stores.get(key) ?? (kind.create(api, target) as unknown as RowStore)
+    const store = this.stores.get(key) ?? (factory.create(api, target) as unknown as RowStore)
     this.phases.set(key, phase)
     this.stores.set(key, store)
     return { store: store as unknown as never, phase, isSynced: true, release: () => undefined }
@@ -136,7 +136,7 @@ describe('compared with a full sort and filter', () => {
     let filter = ''
     let sort = { column: 'Name', descending: false }
     let window = { start: 0, count: 50 }
-    const change = (store: WatchStore) => {
+    const applyRandomChange = (store: WatchStore) => {
       const name = `pod-${Math.floor(random() * 120)}`
       const namespace = pick(['shop', 'staging'])
       if (random() < 0.25) {
@@ -153,7 +153,8 @@ describe('compared with a full sort and filter', () => {
       store.put(item(name, { namespace, cells, created, uid: pick(['a', 'b']) + name }))
     }
     for (let round = 0; round < 400; round++) {
-      for (let count = 0; count < 1 + random() * 8; count++) change(pick([...watches.stores.values()]))
+      for (let count = 0; count < 1 + random() * 8; count++)
+        applyRandomChange(pick([...watches.stores.values()]))
       if (random() < 0.1) {
         filter = pick([
           '',
@@ -171,14 +172,14 @@ describe('compared with a full sort and filter', () => {
         frames.update({ filter, sort, window })
       }
       receiver.apply(frames.take())
-      const passes = parseFilter(filter, context => context)
-      const all = [...watches.stores.values()].flatMap(store => [...store.rows()])
-      const expected = all.filter(passes).sort(createRowComparator(sort))
+      const matchesFilter = parseFilter(filter, context => context)
+      const allRows = [...watches.stores.values()].flatMap(store => [...store.rows()])
+      const expected = allRows.filter(matchesFilter).sort(createRowComparator(sort))
       const start = Math.max(0, Math.min(window.start, expected.length - window.count))
       expect(receiver.rows.map(({ key }) => key)).toEqual(
         expected.slice(start, start + window.count).map(rowKey),
       )
-      expect(receiver.frame).toMatchObject({ matching: expected.length, total: all.length, start })
+      expect(receiver.frame).toMatchObject({ matchCount: expected.length, total: allRows.length, start })
       expect(receiver.rows.map(({ uid, cells }) => [uid, ...cells.slice(2)])).toEqual(
         expected.slice(start, start + window.count).map(({ uid, cells }) => [uid, ...cells]),
       )
@@ -214,7 +215,7 @@ describe('compared with a full sort and filter', () => {
       .filter(parseFilter('pod-1|pod-2', context => context))
       .sort(createRowComparator({ column: 'Name', descending: true }))
     expect(receiver.names).toEqual(expected.slice(0, 100).map(({ name }) => name))
-    expect(receiver.frame?.matching).toBe(expected.length)
+    expect(receiver.frame?.matchCount).toBe(expected.length)
     frames.close()
   })
 })
@@ -231,7 +232,7 @@ describe('frames', () => {
     store.commit()
     expect(frames.take()?.rows).toHaveLength(2)
     store.put(item('b', { cells: ['b', 'Failed', '0', '1m'] }))
-    expect(frames.take()?.rows.map(({ name, changed }) => [name, changed > 0])).toEqual([['b', true]])
+    expect(frames.take()?.rows.map(({ name, changedAt }) => [name, changedAt > 0])).toEqual([['b', true]])
     store.put(item('b', { cells: ['b', 'Failed', '0', '1m'] }))
     expect(frames.take()).toBeUndefined()
     frames.close()
@@ -282,7 +283,7 @@ describe('frames', () => {
     store.put(item('a', { uid: 'other' }))
     const after = frames.take()!.rows[0]!
     expect(after).toMatchObject({ key: before.key, uid: 'other' })
-    expect(after.changed).toBeGreaterThan(0)
+    expect(after.changedAt).toBeGreaterThan(0)
     frames.close()
   })
 

@@ -49,7 +49,7 @@ export class View implements SourceListener {
   #sort: Sort
   #ordering: Ordering
   /** Replaces `#ordering` once it is filled. */
-  #next: Ordering | null = null
+  #nextOrdering: Ordering | null = null
   #columns: ViewColumns | null = null
   #rateTimer: Timer | null = null
 
@@ -60,7 +60,7 @@ export class View implements SourceListener {
     this.#sort = spec.sort
     this.#metrics = new ViewMetrics(options.watchMetric ?? (() => null), spec.sources, () => this.#reorder())
     this.#metrics.watchColumn(spec.sort.column)
-    this.#ordering = this.#emptyOrdering()
+    this.#ordering = this.#createOrdering()
     this.#sources = getWatchTargets(spec).map(
       ({ context, target }) => new ViewSource(options.environment, context, target, this),
     )
@@ -69,7 +69,7 @@ export class View implements SourceListener {
 
   /** True while a new filter or sort is being applied. */
   get isSorting(): boolean {
-    return this.#next !== null
+    return this.#nextOrdering !== null
   }
 
   /** True once every source has loaded or failed and the rows are sorted. */
@@ -87,7 +87,7 @@ export class View implements SourceListener {
     return isComplete && !this.isSorting && this.#ordering.isFilled
   }
 
-  get matching(): number {
+  get matchCount(): number {
     return this.#ordering.size
   }
 
@@ -128,7 +128,7 @@ export class View implements SourceListener {
   }
 
   close(): void {
-    this.#next?.cancel()
+    this.#nextOrdering?.cancel()
     this.#rateTimer?.cancel()
     this.#metrics.close()
     for (const source of this.#sources) source.close()
@@ -136,14 +136,14 @@ export class View implements SourceListener {
 
   onPut(row: StoredRow, previous: StoredRow | undefined): void {
     this.#ordering.put(row, previous)
-    this.#next?.put(row, previous)
+    this.#nextOrdering?.put(row, previous)
     if (row.changed > 0) this.#recordChange()
     this.#options.onChange()
   }
 
   onRemove(row: StoredRow): void {
     this.#ordering.remove(row)
-    this.#next?.remove(row)
+    this.#nextOrdering?.remove(row)
     this.#recordChange()
     this.#options.onChange()
   }
@@ -162,12 +162,12 @@ export class View implements SourceListener {
   /** Rebuilds the ordering immediately, because it may depend on a removed column. */
   onColumnsChange(): void {
     this.#columns = null
-    this.#next?.cancel()
-    this.#next = null
+    this.#nextOrdering?.cancel()
+    this.#nextOrdering = null
     this.#ordering.cancel()
-    this.#ordering = this.#emptyOrdering()
-    const isFilled = this.#fill(this.#ordering)
-    if (isFilled !== true) void isFilled.then(() => this.#options.onChange())
+    this.#ordering = this.#createOrdering()
+    const fillResult = this.#fill(this.#ordering)
+    if (fillResult !== true) void fillResult.then(() => this.#options.onChange())
     this.#options.onChange()
   }
 
@@ -196,7 +196,7 @@ export class View implements SourceListener {
     })
   }
 
-  #emptyOrdering(): Ordering {
+  #createOrdering(): Ordering {
     return new Ordering(
       parseFilter(this.#filter, this.#options.contextName, this.#options.contextLabel),
       createRowComparator(this.#sort, this.#metrics.createLookup()),
@@ -213,19 +213,19 @@ export class View implements SourceListener {
 
   /** Builds a new ordering in the background, then swaps it in. */
   #reorder(): void {
-    this.#next?.cancel()
-    const next = this.#emptyOrdering()
-    this.#next = next
-    const isFilled = this.#fill(next)
-    if (isFilled === true) this.#swapOrdering(next)
-    else void isFilled.then(isDone => isDone && this.#swapOrdering(next))
+    this.#nextOrdering?.cancel()
+    const next = this.#createOrdering()
+    this.#nextOrdering = next
+    const fillResult = this.#fill(next)
+    if (fillResult === true) this.#swapOrdering(next)
+    else void fillResult.then(isDone => isDone && this.#swapOrdering(next))
   }
 
   #swapOrdering(next: Ordering): void {
-    if (this.#next !== next) return
+    if (this.#nextOrdering !== next) return
     this.#ordering.cancel()
     this.#ordering = next
-    this.#next = null
+    this.#nextOrdering = null
     this.#options.onChange()
   }
 

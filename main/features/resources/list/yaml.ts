@@ -1,7 +1,7 @@
 import type { OpenContexts } from '#main/cluster/api/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import type { Contract, OpenState, ParamsOf, UpdateOf, YamlCopyProgress } from '#shared/ipc/index.ts'
+import type { Contract, ParamsOf, StreamSource, UpdateOf, YamlCopyProgress } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 
 export type YamlParams = ParamsOf<Contract['tables.yaml']>
@@ -12,7 +12,7 @@ export interface YamlOptions {
   /** Removes Secret values before an object leaves the main process. */
   readonly redact: (ref: ObjectRef, object: KubeObject) => KubeObject
   /** Called for unexpected errors. */
-  readonly onBug?: (error: unknown) => void
+  readonly onInternalError?: (error: unknown) => void
   /** Maximum length of the combined text. */
   readonly maxLength?: number
 }
@@ -27,15 +27,15 @@ type FetchResult =
   | { readonly type: 'failed'; readonly error: AppErrorBody }
 
 /** Fetches objects individually and joins them into multi-document YAML. */
-export class YamlCopyStream implements OpenState<UpdateOf<Contract['tables.yaml']>, YamlCopyProgress> {
+export class YamlCopyStream implements StreamSource<UpdateOf<Contract['tables.yaml']>, YamlCopyProgress> {
   readonly #objects: YamlParams['objects']
   readonly #options: YamlOptions
   readonly #notify: () => void
   readonly #results: (FetchResult | undefined)[]
   readonly #abort = new AbortController()
-  #next = 0
-  #done = 0
-  #length = 0
+  #nextIndex = 0
+  #doneCount = 0
+  #totalLength = 0
   #hasUpdate = true
 
   constructor({ objects }: YamlParams, options: YamlOptions, notify: () => void) {
@@ -51,9 +51,9 @@ export class YamlCopyStream implements OpenState<UpdateOf<Contract['tables.yaml'
     this.#hasUpdate = false
     const total = this.#objects.length
     return {
-      done: this.#done,
+      done: this.#doneCount,
       total,
-      text: this.#done < total ? null : this.#text(),
+      text: this.#doneCount < total ? null : this.#joinDocuments(),
       failures: this.#objects.flatMap(({ context, ref }, index) => {
         const result = this.#results[index]
         return result?.type === 'failed' ? [{ context, ref, error: result.error }] : []
@@ -70,13 +70,13 @@ export class YamlCopyStream implements OpenState<UpdateOf<Contract['tables.yaml'
   }
 
   async #run(): Promise<void> {
-    while (this.#next < this.#objects.length && !this.#abort.signal.aborted) {
-      const index = this.#next++
+    while (this.#nextIndex < this.#objects.length && !this.#abort.signal.aborted) {
+      const index = this.#nextIndex++
       const target = this.#objects[index]
       if (target === undefined) return
       this.#results[index] = await this.#fetch(target)
       if (this.#abort.signal.aborted) return
-      this.#done++
+      this.#doneCount++
       this.#hasUpdate = true
       this.#notify()
     }
@@ -87,18 +87,18 @@ export class YamlCopyStream implements OpenState<UpdateOf<Contract['tables.yaml'
       const { contexts, redact } = this.#options
       const object = await contexts.get(context).get(ref, this.#abort.signal)
       const text = printYaml(withoutManagedFields(redact(ref, object)))
-      if (this.#length + text.length > (this.#options.maxLength ?? defaultMaxLength))
+      if (this.#totalLength + text.length > (this.#options.maxLength ?? defaultMaxLength))
         throw tooLargeError(context)
-      this.#length += text.length
+      this.#totalLength += text.length
       return { type: 'text', text }
     } catch (error) {
       if (isAppError(error)) return { type: 'failed', error: error.body }
-      this.#options.onBug?.(error)
+      this.#options.onInternalError?.(error)
       return { type: 'failed', error: { kind: 'internal', message: String(error) } }
     }
   }
 
-  #text(): string {
+  #joinDocuments(): string {
     const hasMultipleContexts = new Set(this.#objects.map(({ context }) => context)).size > 1
     const documents = this.#objects.flatMap(({ context }, index) => {
       const result = this.#results[index]

@@ -74,7 +74,7 @@ export function findObject(
   { reader }: RuleContext,
 ): LinkedObject {
   const link = linkByName(reader.api, kind, namespace, name)
-  const [resource] = reader.find(link).facts
+  const [resource] = reader.find(link).summaries
   return resource === undefined ? toUnlinkedObject(link) : toLinkedObject(resource)
 }
 

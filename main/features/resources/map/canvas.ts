@@ -1,7 +1,7 @@
 import type { MapEdge, MapNode, MapOptions } from '#shared/ipc/index.ts'
 import { edgeTypes, type HealthState, type Relation } from '#shared/kinds/index.ts'
 import { foldIntoCards, type MapGraph } from './cards.ts'
-import { worse } from './causes.ts'
+import { worstOf } from './causes.ts'
 import { isProblem } from './facts.ts'
 
 type NodeFields = Pick<MapNode, 'id' | 'type' | 'kind' | 'title' | 'health'> & Partial<MapNode>
@@ -17,7 +17,7 @@ export class Canvas {
   readonly superseded = new Set<string>()
   /** IDs of the workload nodes, which are drawn as cards. */
   readonly workloads = new Set<string>()
-  omitted = 0
+  omittedCount = 0
 
   constructor(maxNodes: number) {
     this.#maxNodes = maxNodes
@@ -31,7 +31,7 @@ export class Canvas {
   add(fields: NodeFields): boolean {
     if (this.#nodes.has(fields.id)) return true
     if (this.remainingCapacity <= 0) {
-      this.omitted += fields.count ?? 1
+      this.omittedCount += fields.count ?? 1
       return false
     }
     const defaults = {
@@ -72,7 +72,7 @@ export class Canvas {
     const propagate = (id: string, state: HealthState | null, origin: string): void => {
       for (const { from } of incoming.get(id) ?? []) {
         const before = worstBelow.get(from) ?? null
-        if (from === origin || worse(before, state) === before) continue
+        if (from === origin || worstOf(before, state) === before) continue
         worstBelow.set(from, state)
         propagate(from, state, origin)
       }
@@ -94,7 +94,7 @@ export class Canvas {
       ...graph.nodes.filter(leadsToProblem),
       ...(problemsOnly ? [] : graph.nodes.filter(node => !leadsToProblem(node))),
     ]
-    for (const { count } of visible.splice(maxVisible)) this.omitted += count
+    for (const { count } of visible.splice(maxVisible)) this.omittedCount += count
     const visibleIds = new Set(visible.map(({ id }) => id))
     return {
       nodes: graph.nodes.filter(({ id }) => visibleIds.has(id)),

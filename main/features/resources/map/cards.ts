@@ -3,7 +3,7 @@
  */
 import type { MapEdge, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
 import type { HealthState } from '#shared/kinds/index.ts'
-import { idOfObject, worse } from './causes.ts'
+import { idOfObject, worstOf } from './causes.ts'
 import { isProblem } from './facts.ts'
 
 export type MapGraph = Pick<MapGroup, 'nodes' | 'edges'>
@@ -31,10 +31,10 @@ export function foldIntoCards(graph: MapGraph, options: FoldOptions): MapGraph {
   const cardsByPart = new Map<string, string[]>()
   for (const [card, members] of parts)
     for (const { id } of members) cardsByPart.set(id, [...(cardsByPart.get(id) ?? []), card])
-  const responsible = new Set(graph.nodes.map(({ cause }) => cause && idOfObject(cause.responsible)))
+  const responsibleIds = new Set(graph.nodes.map(({ cause }) => cause && idOfObject(cause.responsible)))
   const usedElsewhere = findExternallyUsedParts(graph.edges, cardsByPart, options.workloads)
   const isFolded = (node: MapNode): boolean =>
-    (!responsible.has(node.id) || byId.has(blockerId(node.id))) &&
+    (!responsibleIds.has(node.id) || byId.has(blockerId(node.id))) &&
     !usedElsewhere.has(node.id) &&
     (options.superseded.has(node.id) || !showsProblem(node)) &&
     cardsByPart
@@ -101,14 +101,14 @@ function reroute(
   cardsByPart: ReadonlyMap<string, readonly string[]>,
   folded: ReadonlySet<string>,
 ): readonly MapEdge[] {
-  const moved = edges.flatMap(edge => {
+  const rerouted = edges.flatMap(edge => {
     const targets = cardsByPart.get(edge.to) ?? []
     if (folded.has(edge.to))
       return edge.type === 'routes' && !folded.has(edge.from) ? targets.map(to => ({ ...edge, to })) : []
     if (!folded.has(edge.from)) return [edge]
     return targets.filter(card => cardsByPart.get(edge.from)?.includes(card)).map(from => ({ ...edge, from }))
   })
-  return [...new Map(moved.map(edge => [`${edge.from}\n${edge.to}`, edge])).values()]
+  return [...new Map(rerouted.map(edge => [`${edge.from}\n${edge.to}`, edge])).values()]
 }
 
 function withCard(
@@ -117,20 +117,20 @@ function withCard(
   folded: ReadonlySet<string>,
   { expanded, superseded }: FoldOptions,
 ): MapNode {
-  const total = (nodes: readonly MapNode[]): number => nodes.reduce((sum, { count }) => sum + count, 0)
+  const sumCounts = (nodes: readonly MapNode[]): number => nodes.reduce((sum, { count }) => sum + count, 0)
   const hidden = parts.filter(({ id }) => folded.has(id))
   const card: WorkloadCard = {
     isExpanded: expanded.has(node.id),
-    pods: total(parts.filter(({ kind, id }) => kind === 'Pod' && !superseded.has(id))),
+    podCount: sumCounts(parts.filter(({ kind, id }) => kind === 'Pod' && !superseded.has(id))),
     services: parts
       .filter(({ kind, type }) => kind === 'Service' && type === 'object')
       .flatMap(({ object }) => object ?? []),
-    folded: total(hidden),
+    hiddenCount: sumCounts(hidden),
   }
   // Folding must not hide that a part is pending or could not be read.
   let descendantHealth: HealthState | null = node.descendantHealth
   for (const { id, health } of hidden)
     if (isProblem(health.state) && !superseded.has(id))
-      descendantHealth = worse(descendantHealth, health.state)
+      descendantHealth = worstOf(descendantHealth, health.state)
   return { ...node, descendantHealth, card }
 }

@@ -24,7 +24,7 @@ export interface RuleContext {
 
 export const minuteMs = 60_000
 
-const severity: Readonly<Record<HealthState, number>> = {
+const severityByState: Readonly<Record<HealthState, number>> = {
   healthy: 1,
   suspended: 2,
   unknown: 3,
@@ -33,10 +33,10 @@ const severity: Readonly<Record<HealthState, number>> = {
 }
 
 export function severityOf(state: HealthState | null): number {
-  return state === null ? 0 : severity[state]
+  return state === null ? 0 : severityByState[state]
 }
 
-export function worse(a: HealthState | null, b: HealthState | null): HealthState | null {
+export function worstOf(a: HealthState | null, b: HealthState | null): HealthState | null {
   return severityOf(a) >= severityOf(b) ? a : b
 }
 

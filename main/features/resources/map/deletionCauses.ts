@@ -19,15 +19,15 @@ export function explainStuckDeletion(
   const waitedMs = context.now - since
   const isNamespace = resource.kind.key === '/Namespace'
   const request = { object: toLinkedObject(resource), action: `the deletion of ${name}`, message, since }
-  const reported = explainBlockedRequest(request, context)
-  if (reported !== null || waitedMs < slowDeletionMs) return reported
-  const inherited =
+  const blocker = explainBlockedRequest(request, context)
+  if (blocker !== null || waitedMs < slowDeletionMs) return blocker
+  const rootCause =
     resource.kind === podKind
       ? explainNodeFailure(resource, context)
       : isNamespace
         ? explainRemainingContent(resource, symptom, context)
         : null
-  if (inherited !== null) return inherited
+  if (rootCause !== null) return rootCause
   // A namespace always has a finalizer, and deleting its content takes a while.
   if ((isNamespace ? message : finalizers) === '' && waitedMs < stuckDeletionMs) return null
   const waitsForFinalizer = finalizers !== '' && !isNamespace

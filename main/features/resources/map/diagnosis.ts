@@ -32,7 +32,7 @@ const stuckProgressMs = 15 * minuteMs
 /** Maximum number of children searched for an object's cause. The others are still diagnosed individually. */
 const maxChildren = 50
 /** Errors of Argo CD and Flux themselves, which the health of the managed objects does not explain. */
-const syncErrors = /Error$|^(Sync|Build|Artifact|Reconciliation)Failed$/
+const syncErrorPattern = /Error$|^(Sync|Build|Artifact|Reconciliation)Failed$/
 
 /** Finds root causes at one point in time. Results are cached, so use a new instance after every change. */
 export class Diagnosis implements RuleContext {
@@ -101,7 +101,7 @@ export class Diagnosis implements RuleContext {
     const children = this.reader.graph.childrenOf(resource)
     const { reason, message = '', since = 0 } = resource.health
     const isSyncError =
-      syncErrors.test(reason) && resource.links.some(({ relation }) => relation === 'manages')
+      syncErrorPattern.test(reason) && resource.links.some(({ relation }) => relation === 'manages')
     return (
       this.#explainRejectedPods(resource, children) ??
       (isSyncError ? null : this.#explainChildren(resource, children)) ??
@@ -122,7 +122,7 @@ export class Diagnosis implements RuleContext {
     const warning = reader.findWarning(pvc, 'ProvisioningFailed')
     if (warning !== null)
       return createExplanation('volume', pvc, { title, detail: warning.message, since: pvc.created })
-    const storageClass = link && reader.find(link).facts[0]
+    const storageClass = link && reader.find(link).summaries[0]
     const isImmediate =
       link === undefined ||
       (storageClass !== undefined &&
@@ -141,12 +141,12 @@ export class Diagnosis implements RuleContext {
       const child = children.find(({ symptom }) => symptom?.type === 'createFailed')
       return (child && this.explain(child)) ?? explainCreateFailure(resource, resource.symptom, this)
     }
-    if (!podCreators.has(resource.kind.key)) return null
+    if (!podCreatorKinds.has(resource.kind.key)) return null
     const warning = this.reader.findWarning(resource, 'FailedCreate')
     // A newer Pod shows that creation works again.
     if (warning === null || children.some(({ kind, created }) => kind === podKind && created > warning.since))
       return null
-    return explainCreateFailure(resource, { ...warning, since: warning.first ?? warning.since }, this)
+    return explainCreateFailure(resource, { ...warning, since: warning.firstSeen ?? warning.since }, this)
   }
 
   /** The worst cause among the objects that this one owns, manages or protects. */
@@ -163,15 +163,15 @@ export class Diagnosis implements RuleContext {
   }
 
   #findTargets(resource: GraphResource, link: Link): readonly GraphResource[] {
-    return !this.reader.isInScope(resource) || this.reader.loader.has(link.kind, link.namespace)
-      ? this.reader.find(link).facts
+    return !this.reader.isInScope(resource) || this.reader.loader.isLoaded(link.kind, link.namespace)
+      ? this.reader.find(link).summaries
       : []
   }
 
   #explainBrokenLink(resource: GraphResource): Explanation | null {
     const links = getRequiredLinks(resource)
-    const broken = links.find(link => this.reader.isMissing(link))
-    if (broken !== undefined) return explainMissing(resource, broken)
+    const brokenLink = links.find(link => this.reader.isMissing(link))
+    if (brokenLink !== undefined) return explainMissing(resource, brokenLink)
     if (isRoute(resource.kind)) return this.#routes.explain(resource)
     // Mark the object as checked, so that later updates do not resolve its references again.
     const targetIds = links.map(link => this.reader.targetInScope(link)?.id ?? '')
@@ -223,7 +223,7 @@ export class Diagnosis implements RuleContext {
 }
 
 /** These kinds report a rejected Pod only in an event. ReplicaSets report it in a condition. */
-const podCreators = new Set(
+const podCreatorKinds = new Set(
   primaryWorkloads
     .filter(({ owns }) => owns?.includes(kinds.pod))
     .map(({ group, kind }) => `${group}/${kind}`),

@@ -102,7 +102,7 @@ export class Drawing {
   /** Draws a failed Helm release, which has no Kubernetes object of its own. */
   addRelease(failure: Failure): void {
     const cause = this.#options.diagnosis.rootCauses.causeOf(idOfObject(failure.responsible), null)
-    this.#addFailing(failure.responsible, healthOfFailure(failure), cause)
+    this.#addFailureNode(failure.responsible, healthOfFailure(failure), cause)
   }
 
   /** Draws an object that is referenced but not in the graph. Returns its node ID. */
@@ -179,7 +179,7 @@ export class Drawing {
         )
         for (const resource of visible)
           targets.add(this.#addNode(resource.id, [resource], isStack ? id : null, inherited))
-        this.canvas.omitted += members.length - visible.length
+        this.canvas.omittedCount += members.length - visible.length
         for (const resource of members) if (!this.#nodeIds.has(resource)) this.#nodeIds.set(resource, '')
       }
     }
@@ -259,10 +259,10 @@ export class Drawing {
           !this.#options.skipKindScan && resource.namespace === subject.namespace,
         )
     const children = owners.flatMap(resource => {
-      const all = reader.graph.childrenOf(resource)
+      const owned = reader.graph.childrenOf(resource)
       return resource === subject
-        ? all
-        : all.filter(({ kind }) => kind !== endpointSliceKind && kind.key !== 'apps/ControllerRevision')
+        ? owned
+        : owned.filter(({ kind }) => kind !== endpointSliceKind && kind.key !== 'apps/ControllerRevision')
     })
     this.#addObjects(id, children, 'owns', inherited)
     for (const resource of owners.slice(0, maxTraversedStackSize)) this.#addBlocker(id, resource)
@@ -277,27 +277,27 @@ export class Drawing {
       for (const link of resource.object === null ? resource.links : reader.linksOf(resource)) {
         if (!this.#shouldDraw(resource, link) || (link.selector === null && seen.has(link.id))) continue
         seen.add(link.id)
-        const { facts: targets, availability } = reader.find(link)
+        const { summaries: targets, availability } = reader.find(link)
         if (targets.length === 0)
           this.canvas.connect(id, this.addPlaceholder(link, availability, resource), link.relation)
-        const set = targetsByRelation.get(link.relation) ?? new Set()
-        targetsByRelation.set(link.relation, set)
+        const linked = targetsByRelation.get(link.relation) ?? new Set()
+        targetsByRelation.set(link.relation, linked)
         for (const target of link.relation === 'selects' ? this.#workloadsOf(targets) : targets)
-          set.add(target)
+          linked.add(target)
       }
     // ConfigMaps, Secrets and ServiceAccounts share one stack, regardless of how they are referenced.
     const isConfiguration = (relation: Relation, resource: GraphResource): boolean =>
       resources[0] !== this.#options.subject &&
       resource.kind !== pvcKind &&
       /^(mounts|reads|runs as|pulls images with)$/.test(relation)
-    const configuration = [...targetsByRelation].flatMap(([relation, set]) =>
-      [...set].filter(resource => isConfiguration(relation, resource)),
+    const configuration = [...targetsByRelation].flatMap(([relation, linked]) =>
+      [...linked].filter(resource => isConfiguration(relation, resource)),
     )
     if (configuration.length > 1) this.#addObjects(id, configuration, 'reads', noIds)
-    for (const [relation, set] of targetsByRelation)
+    for (const [relation, linked] of targetsByRelation)
       this.#addObjects(
         id,
-        [...set],
+        [...linked],
         relation,
         relation === 'runs on' || (relation === 'attached to' && this.#options.subject !== null)
           ? null
@@ -341,12 +341,12 @@ export class Drawing {
     const health: Health = { state: 'degraded', reason, ready: '' }
     this.canvas.connect(
       id,
-      this.#addFailing(explanation.cause.responsible, health, diagnosis.causeOf(resource)),
+      this.#addFailureNode(explanation.cause.responsible, health, diagnosis.causeOf(resource)),
       'blocked by',
     )
   }
 
-  #addFailing(object: LinkedObject, health: Health, cause: Cause | null): string {
+  #addFailureNode(object: LinkedObject, health: Health, cause: Cause | null): string {
     const { kind, name: title, ref } = object
     const id = blockerId(idOfObject(object))
     const type = ref === null && kind !== 'HelmRelease' ? 'unknown' : 'object'

@@ -1,6 +1,6 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { StreamFactory } from '#main/cluster/live/index.ts'
-import type { FailureReport, OpenState, StalledRequest, StalledTrace } from '#shared/ipc/index.ts'
+import type { FailureReport, StalledRequest, StalledTrace, StreamSource } from '#shared/ipc/index.ts'
 
 /**
  * Diagnosis inputs from other features: failure reports (admission, Helm, control plane) and simulated
@@ -8,11 +8,11 @@ import type { FailureReport, OpenState, StalledRequest, StalledTrace } from '#sh
  */
 export interface EvidenceSources {
   readonly reports: readonly StreamFactory<never, FailureReport>[]
-  trace(api: ApiClient, request: StalledRequest, notify: () => void): OpenState<never, StalledTrace>
+  trace(api: ApiClient, request: StalledRequest, notify: () => void): StreamSource<never, StalledTrace>
 }
 
 interface Subscription<Value> {
-  readonly state: OpenState<never, Value>
+  readonly state: StreamSource<never, Value>
   value?: Value | undefined
 }
 
@@ -22,20 +22,20 @@ const maxTraces = 20
 
 /** Holds the latest failure reports and traces. Call `releaseUnused` after each computation. */
 export class LiveEvidence {
-  readonly #openTrace: (request: StalledRequest) => OpenState<never, StalledTrace>
-  readonly #unopened: (() => OpenState<never, FailureReport>)[]
+  readonly #openTrace: (request: StalledRequest) => StreamSource<never, StalledTrace>
+  readonly #reportOpeners: (() => StreamSource<never, FailureReport>)[]
   readonly #reports: Subscription<FailureReport>[] = []
   readonly #traces = new Map<string, Subscription<StalledTrace>>()
   readonly #usedKeys = new Set<string>()
 
   constructor(sources: EvidenceSources, api: ApiClient, onChange: () => void) {
     this.#openTrace = request => sources.trace(api, request, onChange)
-    this.#unopened = sources.reports.map(open => () => open(api, onChange))
+    this.#reportOpeners = sources.reports.map(open => () => open(api, onChange))
   }
 
   /** Opens the next report stream, one per call to avoid blocking. Returns false if none is left. */
   openNext(): boolean {
-    const state = this.#unopened.shift()?.()
+    const state = this.#reportOpeners.shift()?.()
     if (state !== undefined) this.#reports.push({ state })
     return state !== undefined
   }

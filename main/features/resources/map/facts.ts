@@ -1,5 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { FactStore } from '#main/cluster/live/index.ts'
+import { SummaryStore } from '#main/cluster/live/index.ts'
 import type { ReceivedItem, StoreFactory } from '#main/cluster/watch/index.ts'
 import {
   type Application,
@@ -245,13 +245,13 @@ function detailOf(kind: Kind, object: KubeObject): string {
   return kind.kind.endsWith('Route') ? textAt({ host: listAt(object, 'spec', 'hostnames')[0] }, 'host') : ''
 }
 
-function createStoreFactory(format: 'objects' | 'metadata'): StoreFactory<FactStore<GraphResource>> {
+function createStoreFactory(format: 'objects' | 'metadata'): StoreFactory<SummaryStore<GraphResource>> {
   return {
     format,
     create: (api, { resource }) => {
       const info = api.find(resource)
       let previous: GraphResource | null = null
-      return new FactStore(item => {
+      return new SummaryStore(item => {
         previous = info && toGraphResource(api, info, item, previous)
         return previous
       })
@@ -263,11 +263,11 @@ const objectStoreFactory = createStoreFactory('objects')
 const metadataStoreFactory = createStoreFactory('metadata')
 
 /** Kinds watched as metadata only, because their content is large or sensitive and not needed. */
-const metadataOnly =
+const metadataKinds =
   /^(\/(ConfigMap|Secret|ServiceAccount)|apps\/ControllerRevision|rbac\.[^/]+\/(Cluster)?Role|coordination\.k8s\.io\/Lease)$/
 
-export function getStoreFactory(kind: Kind): StoreFactory<FactStore<GraphResource>> {
-  return metadataOnly.test(kind.key) ? metadataStoreFactory : objectStoreFactory
+export function getStoreFactory(kind: Kind): StoreFactory<SummaryStore<GraphResource>> {
+  return metadataKinds.test(kind.key) ? metadataStoreFactory : objectStoreFactory
 }
 
 export function byId(a: GraphResource, b: GraphResource): number {

@@ -7,7 +7,7 @@ const maxOwnerDepth = 32
 export const extensionGroupPattern = /^(admissionregistration|apiextensions|apiregistration)\.k8s\.io$/
 
 /** A multimap from a key to resources. */
-class FactIndex {
+class SummaryIndex {
   readonly #sets = new Map<string, Set<GraphResource>>()
 
   get(key: string): ReadonlySet<GraphResource> {
@@ -26,13 +26,13 @@ class FactIndex {
 /** The loaded objects, indexed by their relations. Updates reindex only the changed object. */
 export class ResourceGraph {
   readonly #resources = new Map<string, GraphResource>()
-  readonly #byKind = new FactIndex()
-  readonly #byOwner = new FactIndex()
-  readonly #byTarget = new FactIndex()
-  readonly #byPodLabel = new FactIndex()
-  readonly #events = new FactIndex()
+  readonly #byKind = new SummaryIndex()
+  readonly #byOwner = new SummaryIndex()
+  readonly #byTarget = new SummaryIndex()
+  readonly #byPodLabel = new SummaryIndex()
+  readonly #events = new SummaryIndex()
   /** Objects removed from `suspects`, indexed by the ID of each object that they reference. */
-  readonly #cleared = new FactIndex()
+  readonly #clearedByTarget = new SummaryIndex()
   readonly #targetIds = new Map<GraphResource, readonly string[]>()
   /** Objects that need to be diagnosed, because they are unhealthy or their references may be broken. */
   readonly suspects = new Set<GraphResource>()
@@ -52,7 +52,7 @@ export class ResourceGraph {
       this.#index(resource, true)
     }
     if (resource === undefined || resource.isFinished || !isEqual(before?.podLabels, resource.podLabels))
-      for (const dependent of this.#cleared.get(id)) {
+      for (const dependent of this.#clearedByTarget.get(id)) {
         this.#forgetTargets(dependent)
         this.suspects.add(dependent)
       }
@@ -66,7 +66,7 @@ export class ResourceGraph {
   clearSuspect(resource: GraphResource, targetIds: readonly string[]): void {
     this.suspects.delete(resource)
     this.#targetIds.set(resource, targetIds)
-    for (const id of targetIds) this.#cleared.update(id, resource, true)
+    for (const id of targetIds) this.#clearedByTarget.update(id, resource, true)
   }
 
   /** Returns the link's target, unless the link specifies a different UID. */
@@ -120,7 +120,7 @@ export class ResourceGraph {
   }
 
   /** The Pods and workloads whose Pod labels match. */
-  *selected(namespace: string, selector: LabelSelector): Generator<GraphResource> {
+  *select(namespace: string, selector: LabelSelector): Generator<GraphResource> {
     let candidates = this.#byPodLabel.get(namespace)
     for (const { key, operator, values } of selector) {
       if (operator !== 'in' || values.length !== 1) continue
@@ -131,7 +131,7 @@ export class ResourceGraph {
   }
 
   #forgetTargets(resource: GraphResource): void {
-    for (const id of this.#targetIds.get(resource) ?? []) this.#cleared.update(id, resource, false)
+    for (const id of this.#targetIds.get(resource) ?? []) this.#clearedByTarget.update(id, resource, false)
     this.#targetIds.delete(resource)
   }
 

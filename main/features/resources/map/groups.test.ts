@@ -3,20 +3,20 @@ import { toGraphResource } from './facts.ts'
 import { ResourceGraph } from './graph.ts'
 import { Grouping, getApplicationGroup } from './groups.ts'
 
-const groups: Record<string, string> = {
+const apiGroups: Record<string, string> = {
   Deployment: 'apps',
   ReplicaSet: 'apps',
   Ingress: 'networking.k8s.io',
 }
 
-function createFact(id: string, owner: string | null, metadata: object, spec: object) {
+function createSummary(id: string, owner: string | null, metadata: object, spec: object) {
   const [kind = '', name = ''] = id.split('/')
   const [ownerKind, ownerName] = owner?.split('/') ?? []
   const ownerReferences = owner
     ? [{ apiVersion: 'apps/v1', kind: ownerKind, name: ownerName, uid: owner }]
     : []
   const object = { metadata: { name, namespace: 'a', ownerReferences, ...metadata }, spec }
-  const info = { group: groups[kind] ?? '', version: 'v1', kind }
+  const info = { group: apiGroups[kind] ?? '', version: 'v1', kind }
   return toGraphResource(
     { findKind: () => null } as never,
     info as never,
@@ -24,22 +24,22 @@ function createFact(id: string, owner: string | null, metadata: object, spec: ob
   )!
 }
 
-const facts = ['web', 'db'].flatMap(name => {
+const summaries = ['web', 'db'].flatMap(name => {
   const labels = { role: name }
   const spec = { containers: [], volumes: [{ name: 'data', persistentVolumeClaim: { claimName: name } }] }
   const template = { metadata: { labels }, spec }
   return [
-    createFact(
+    createSummary(
       `Deployment/${name}`,
       null,
       { annotations: { 'meta.helm.sh/release-name': name } },
       { template },
     ),
-    createFact(`ReplicaSet/${name}`, `Deployment/${name}`, {}, { template }),
-    createFact(`Pod/${name}`, `ReplicaSet/${name}`, { labels }, spec),
-    createFact(`PersistentVolumeClaim/${name}`, null, {}, {}),
-    createFact(`Service/${name}`, null, {}, { selector: labels }),
-    createFact(`Ingress/${name}`, null, {}, { defaultBackend: { service: { name } } }),
+    createSummary(`ReplicaSet/${name}`, `Deployment/${name}`, {}, { template }),
+    createSummary(`Pod/${name}`, `ReplicaSet/${name}`, { labels }, spec),
+    createSummary(`PersistentVolumeClaim/${name}`, null, {}, {}),
+    createSummary(`Service/${name}`, null, {}, { selector: labels }),
+    createSummary(`Ingress/${name}`, null, {}, { defaultBackend: { service: { name } } }),
   ]
 })
 
@@ -51,17 +51,17 @@ it('keeps the groups correct through any order of additions and deletions', () =
   let seed = 7
   for (let step = 0; step < 2000; step++) {
     seed = (seed * 48_271) % 2_147_483_647
-    const changed = facts[seed % facts.length]!
+    const changed = summaries[seed % summaries.length]!
     graph.set(changed.id, graph.get(changed.id) ? undefined : changed)
-    const present = facts.filter(({ id }) => graph.get(id))
-    expect(present.map(item => grouping.groupOf(item)?.id)).toEqual(
-      present.map(item => getApplicationGroup(item, graph).id),
+    const loadedResources = summaries.filter(({ id }) => graph.get(id))
+    expect(loadedResources.map(item => grouping.groupOf(item)?.id)).toEqual(
+      loadedResources.map(item => getApplicationGroup(item, graph).id),
     )
     expect([...grouping.sorted.keys()].reduce((sum, { members }) => sum + members.size, 0)).toBe(
-      present.length,
+      loadedResources.length,
     )
   }
-  for (const item of facts) graph.set(item.id, item)
+  for (const item of summaries) graph.set(item.id, item)
   expect([...grouping.sorted.keys()].map(({ title, members }) => [title, members.size])).toEqual([
     ['db', 6],
     ['web', 6],

@@ -10,7 +10,7 @@ export class Grouping {
   readonly #nameOf: (resource: GraphResource, graph: ResourceGraph) => GroupName
   readonly #isMember: (resource: GraphResource) => boolean
   readonly #groups = new Map<string, Group>()
-  readonly #assigned = new Map<string, Group>()
+  readonly #groupByMember = new Map<string, Group>()
   /** IDs of the objects that are grouped with the workload they select, by namespace. */
   readonly #selectorIds = new Map<string, Set<string>>()
   #sorted: ReadonlyMap<Group, readonly Group[]> | null = null
@@ -26,11 +26,11 @@ export class Grouping {
   }
 
   get size(): number {
-    return this.#assigned.size
+    return this.#groupByMember.size
   }
 
   groupOf(resource: GraphResource): Group | undefined {
-    return this.#assigned.get(resource.id)
+    return this.#groupByMember.get(resource.id)
   }
 
   get sorted(): ReadonlyMap<Group, readonly Group[]> {
@@ -48,9 +48,9 @@ export class Grouping {
           resource.namespace,
           (this.#selectorIds.get(resource.namespace) ?? new Set<string>()).add(next),
         )
-      const before = this.#assigned.get(next)?.members.get(next)
+      const previous = this.#groupByMember.get(next)?.members.get(next)
       if (!this.#assign(next, resource)) continue
-      queue.push(...this.#getAttachedIds(resource ?? before))
+      queue.push(...this.#getAttachedIds(resource ?? previous))
       for (const dependent of this.#graph.dependentsOf(next)) queue.push(dependent.id)
       for (const referrer of this.#graph.referrersOf({ id: next }))
         if (findGroupingLink(referrer) !== undefined) queue.push(referrer.id)
@@ -63,42 +63,42 @@ export class Grouping {
     const { namespace, podLabels, links, kind } = resource
     const pvcIds = kind === podKind ? links.filter(link => link.kind === pvcKind).map(({ id }) => id) : []
     const ids = this.#selectorIds.get(namespace) ?? new Set<string>()
-    const selecting = [...ids].filter(id => {
+    const matchingIds = [...ids].filter(id => {
       const other = this.#graph.get(id)
       const selector = other && findGroupingLink(other)?.selector
       if (!selector) ids.delete(id)
       return !!selector && matchesLabels(selector, podLabels)
     })
-    return [...pvcIds, ...selecting]
+    return [...pvcIds, ...matchingIds]
   }
 
   /** Returns whether the object moved. */
   #assign(id: string, resource: GraphResource | undefined): boolean {
-    const before = this.#assigned.get(id)
+    const oldGroup = this.#groupByMember.get(id)
     const name =
       resource !== undefined && this.#isMember(resource) ? this.#nameOf(resource, this.#graph) : undefined
     // The labels of top-level objects decide which groups are merged.
-    const previous = before?.members.get(id)
+    const previous = oldGroup?.members.get(id)
     if (
       (resource ?? previous)?.owners.length === 0 &&
-      (before?.id !== name?.id || !hasSameLabels(previous, resource)) &&
-      (before ?? name)
+      (oldGroup?.id !== name?.id || !hasSameLabels(previous, resource)) &&
+      (oldGroup ?? name)
     )
       this.#sorted = null
-    if (before !== undefined && before.id !== name?.id) {
-      this.#assigned.delete(id)
-      before.members.delete(id)
-      if (before.members.size === 0 && this.#groups.delete(before.id)) this.#sorted = null
+    if (oldGroup !== undefined && oldGroup.id !== name?.id) {
+      this.#groupByMember.delete(id)
+      oldGroup.members.delete(id)
+      if (oldGroup.members.size === 0 && this.#groups.delete(oldGroup.id)) this.#sorted = null
     }
-    if (resource === undefined || name === undefined) return before !== undefined
+    if (resource === undefined || name === undefined) return oldGroup !== undefined
     const group = this.#groups.get(name.id) ?? { ...name, members: new Map() }
     if (group.members.size === 0) {
       this.#groups.set(group.id, group)
       this.#sorted = null
     }
     group.members.set(id, resource)
-    this.#assigned.set(id, group)
-    return group !== before
+    this.#groupByMember.set(id, group)
+    return group !== oldGroup
   }
 }
 
@@ -129,7 +129,7 @@ function findGroupSource(resource: GraphResource, graph: ResourceGraph): GraphRe
     return [...graph.referrersOf(resource)].find(({ kind }) => kind === podKind)
   const link = findGroupingLink(resource)
   return link?.selector
-    ? graph.selected(link.namespace, link.selector).next().value
+    ? graph.select(link.namespace, link.selector).next().value
     : link && graph.target(link)
 }
 

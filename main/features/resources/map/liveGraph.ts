@@ -1,5 +1,5 @@
 import type { LiveViewOptions } from '#main/cluster/live/index.ts'
-import { type Slicer, diagnosisSlicer } from '#main/cluster/watch/index.ts'
+import { diagnosisSlicer, type Slicer } from '#main/cluster/watch/index.ts'
 import type { Timer, Unsubscribe } from '#shared/async/index.ts'
 import type { Coverage } from '#shared/ipc/index.ts'
 import type { EvidenceSources } from './evidence.ts'
@@ -31,7 +31,7 @@ export class LiveGraph<Value extends Partial<Coverage>> {
   #isClosed = false
   #lastSentJson = ''
   #generation = 0
-  #next: (Value & Coverage) | undefined
+  #pendingValue: (Value & Coverage) | undefined
   #failure: unknown
 
   constructor(options: LiveGraphOptions, intervalMs: number, compute: GraphQuery<Value>) {
@@ -60,14 +60,14 @@ export class LiveGraph<Value extends Partial<Coverage>> {
   update(): void {
     this.#generation++
     this.#lastSentJson = ''
-    this.#next = undefined
+    this.#pendingValue = undefined
     this.invalidate()
   }
 
   take(): (Value & Coverage) | undefined {
     if (this.#failure !== undefined) throw this.#failure
-    const value = this.#next
-    this.#next = undefined
+    const value = this.#pendingValue
+    this.#pendingValue = undefined
     return value
   }
 
@@ -84,7 +84,7 @@ export class LiveGraph<Value extends Partial<Coverage>> {
       const pauseMs = this.#isClosed ? 0 : await this.#recompute()
       // A running computation may have started watches after `close`.
       if (this.#isClosed) return this.#reader.close()
-      if (this.#next !== undefined) notify()
+      if (this.#pendingValue !== undefined) notify()
       this.#timer = clock.after(pauseMs, () => {
         this.#isBusy = false
         if (this.#isChanged) this.invalidate()
@@ -110,9 +110,9 @@ export class LiveGraph<Value extends Partial<Coverage>> {
     const computed = await this.#compute(this.#reader, now(), diagnosisSlicer)
     const value = { ...computed, ...combineCoverage([this.#reader.releaseUnused(), computed]) }
     if (generation !== this.#generation) return 0
-    const text = JSON.stringify(value)
-    if (text !== this.#lastSentJson) this.#next = value
-    this.#lastSentJson = text
+    const json = JSON.stringify(value)
+    if (json !== this.#lastSentJson) this.#pendingValue = value
+    this.#lastSentJson = json
     return Math.max(
       value.complete ? this.#intervalMs : loadingIntervalMs,
       4 * Math.min(500, clock.elapsed() - start),

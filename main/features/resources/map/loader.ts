@@ -1,4 +1,4 @@
-import { type FactStore, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
+import { KindWatch, type KindWatchOptions, type SummaryStore } from '#main/cluster/live/index.ts'
 import type { Slicer } from '#main/cluster/watch/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
@@ -33,7 +33,7 @@ const maxFiltered = 4
 /** A higher limit for Pods and Secrets, because a namespace can contain thousands. */
 const maxFilteredLarge = 20
 const maxWatches = 250
-const tooManyWatches: AppErrorBody = {
+const watchLimitError: AppErrorBody = {
   kind: 'invalid',
   reason: 'TooMuch',
   message: `Some related objects were not loaded, because one view uses at most ${maxWatches} watches.`,
@@ -46,8 +46,11 @@ export class GraphLoader {
   /** Watches keyed by kind, then namespace, then filter. */
   readonly #scopes = new Map<string, Map<string, Map<string, Watch>>>()
   readonly #watches = new Map<Watch, () => void>()
-  readonly #attached = new Map<FactStore<GraphResource>, Attachment>()
-  readonly #pending = new Map<FactStore<GraphResource>, { readonly kind: Kind; readonly keys: Set<string> }>()
+  readonly #attached = new Map<SummaryStore<GraphResource>, Attachment>()
+  readonly #pending = new Map<
+    SummaryStore<GraphResource>,
+    { readonly kind: Kind; readonly keys: Set<string> }
+  >()
   readonly #kindsOverLimit = new Set<string>()
 
   constructor(options: KindWatchOptions, graph: ResourceGraph) {
@@ -64,7 +67,7 @@ export class GraphLoader {
   }
 
   /** Whether all objects of a kind and namespace are loaded. Starts no watch. */
-  has(kind: Kind, namespace: string): boolean {
+  isLoaded(kind: Kind, namespace: string): boolean {
     const watch = this.#findUnfiltered(kind, namespace)
     return watch !== undefined && availabilityOf(watch, namespace) === 'known'
   }
@@ -82,7 +85,7 @@ export class GraphLoader {
 
   /** Applies all changes to the graph, pausing to keep the main thread responsive. */
   async update(slicer: Slicer): Promise<void> {
-    for (this.#attach(); this.#pending.size > 0; this.#attach())
+    for (this.#syncStores(); this.#pending.size > 0; this.#syncStores())
       for (const [store, { kind, keys }] of this.#pending) {
         for (const key of keys) {
           keys.delete(key)
@@ -101,7 +104,7 @@ export class GraphLoader {
 
   /** Closes the watches that the last computation did not require, and returns the others' errors. */
   releaseUnused(): Omit<Coverage, 'complete'> {
-    const unreadable = new Map([...this.#kindsOverLimit].map(kind => [kind, tooManyWatches]))
+    const unreadable = new Map([...this.#kindsOverLimit].map(kind => [kind, watchLimitError]))
     let staleSince: number | null = null
     for (const [watch, close] of this.#watches) {
       const { isUsed, source, kind } = watch
@@ -142,7 +145,7 @@ export class GraphLoader {
       ...kind,
       ...(kind === eventKind ? { fieldSelector: 'type=Warning' } : filter),
       ...(namespace === '' ? {} : { namespace }),
-      stores: getStoreFactory(kind),
+      storeFactory: getStoreFactory(kind),
     })
     const watch: Watch = { kind, watcher, source: null, isUsed: true }
     this.#scopes.set(kind.key, namespaces.set(namespace, filters.set(key, watch)))
@@ -156,26 +159,29 @@ export class GraphLoader {
   }
 
   /** Subscribes to new stores, and queues the objects of added and removed stores. */
-  #attach(): void {
-    const current = new Map(
+  #syncStores(): void {
+    const activeStores = new Map(
       [...this.#watches.keys()].flatMap(({ kind, watcher }) =>
         watcher.stores.map(store => [store, kind] as const),
       ),
     )
     for (const [store, { kind, unsubscribe }] of this.#attached) {
-      if (current.has(store)) continue
+      if (activeStores.has(store)) continue
       unsubscribe()
       this.#attached.delete(store)
-      for (const key of store.facts.keys()) this.#queue(store, kind, key)
+      for (const key of store.summaries.keys()) this.#enqueue(store, kind, key)
     }
-    for (const [store, kind] of current) {
+    for (const [store, kind] of activeStores) {
       if (this.#attached.has(store)) continue
-      this.#attached.set(store, { kind, unsubscribe: store.subscribe(key => this.#queue(store, kind, key)) })
-      for (const key of store.facts.keys()) this.#queue(store, kind, key)
+      this.#attached.set(store, {
+        kind,
+        unsubscribe: store.subscribe(key => this.#enqueue(store, kind, key)),
+      })
+      for (const key of store.summaries.keys()) this.#enqueue(store, kind, key)
     }
   }
 
-  #queue(store: FactStore<GraphResource>, kind: Kind, key: string | undefined): void {
+  #enqueue(store: SummaryStore<GraphResource>, kind: Kind, key: string | undefined): void {
     if (key === undefined) return
     const pending = this.#pending.get(store)
     if (pending === undefined) this.#pending.set(store, { kind, keys: new Set([key]) })
@@ -183,11 +189,15 @@ export class GraphLoader {
   }
 
   /** Watches can overlap, so an object is gone only when no store has it. */
-  #findResource(changedStore: FactStore<GraphResource>, kind: Kind, key: string): GraphResource | undefined {
-    let resource = this.#attached.has(changedStore) ? changedStore.facts.get(key) : undefined
+  #findResource(
+    changedStore: SummaryStore<GraphResource>,
+    kind: Kind,
+    key: string,
+  ): GraphResource | undefined {
+    let resource = this.#attached.has(changedStore) ? changedStore.summaries.get(key) : undefined
     if (resource === undefined)
       for (const [store, other] of this.#attached)
-        if (other.kind.key === kind.key) resource ??= store.facts.get(key)
+        if (other.kind.key === kind.key) resource ??= store.summaries.get(key)
     return resource
   }
 }

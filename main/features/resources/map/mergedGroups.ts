@@ -32,9 +32,9 @@ function findRelease({ application }: Group, groups: ReadonlyMap<string, Group>)
   if (application?.source !== 'Labels' && application?.source !== 'Helm hook') return undefined
   const { source, namespace } = application
   // Helm does not record the release on a hook, but charts start a hook's name with the release name.
-  const parts = source === 'Helm hook' ? application.name.split('-') : [application.name]
-  for (; parts.length > 0; parts.pop()) {
-    const name = parts.join('-')
+  const segments = source === 'Helm hook' ? application.name.split('-') : [application.name]
+  for (; segments.length > 0; segments.pop()) {
+    const name = segments.join('-')
     const release =
       groups.get(applicationGroupId({ source: 'Flux HelmRelease', name, namespace })) ??
       groups.get(applicationGroupId({ source: 'Argo CD', name, namespace: '' })) ??
@@ -54,21 +54,21 @@ function findParent(group: Group): Group | undefined {
   const roots = [...members.values()].filter(({ owners }) => owners.length === 0)
   const valuesOf = (key: string): ReadonlySet<string> =>
     new Set(roots.flatMap(({ labels, podLabels }) => labels[key] || podLabels?.[key] || []))
-  const [name, other] = valuesOf('app.kubernetes.io/part-of')
-  if (name !== undefined && other === undefined)
+  const [name, secondName] = valuesOf('app.kubernetes.io/part-of')
+  if (name !== undefined && secondName === undefined)
     return { ...group, ...createGroupName({ ...application, name }, namespace) }
   const isComponent = name === undefined && valuesOf('app.kubernetes.io/instance').size === 0
   return isComponent ? { ...group, ...createGroupName(null, namespace) } : undefined
 }
 
 function withUniqueTitles(groups: readonly Group[]): readonly Group[] {
-  const withApplications = new Set(groups.map(({ application }) => application?.namespace))
+  const appNamespaces = new Set(groups.map(({ application }) => application?.namespace))
   return [...Map.groupBy(groups, ({ title }) => title).values()].flatMap(sameTitle => {
     const applications = sameTitle.filter(({ application }) => application !== null)
     const byNamespace = Map.groupBy(applications, ({ namespace }) => namespace)
     const qualifierOf = ({ application, namespace }: Group): string => {
       if (application === null)
-        return sameTitle.length > 1 || (namespace !== '' && withApplications.has(namespace))
+        return sameTitle.length > 1 || (namespace !== '' && appNamespaces.has(namespace))
           ? 'other objects'
           : ''
       if (applications.length === 1) return ''

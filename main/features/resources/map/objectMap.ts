@@ -2,7 +2,7 @@ import { appError } from '#shared/errors/index.ts'
 import type { MapOptions, MapScope } from '#shared/ipc/index.ts'
 import { type KindName, kindInfo, podSelectorKinds, type Relation, routeKinds } from '#shared/kinds/index.ts'
 import { matchesLabels } from '#shared/kube/index.ts'
-import { worse } from './causes.ts'
+import { worstOf } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
 import { Drawing } from './drawing.ts'
 import { type GraphResource, internKind, linkByName } from './facts.ts'
@@ -22,7 +22,7 @@ export function createObjectMapQuery(
     const { api } = reader
     const info = api.find(ref.resource)
     if (info === null && api.discovery.get().readAt === 0)
-      return { groups: [], omittedGroups: 0, objects: 0, notices: [], complete: false }
+      return { groups: [], omittedGroups: 0, objectCount: 0, notices: [], complete: false }
     if (info === null)
       throw appError(
         'gone',
@@ -31,7 +31,7 @@ export function createObjectMapQuery(
     const options = getOptions()
     const link = linkByName(api, info, ref.namespace, ref.name)
     const {
-      facts: [subject = null],
+      summaries: [subject = null],
       availability,
     } = reader.find(link)
     const diagnosis = new Diagnosis(reader, now)
@@ -55,10 +55,10 @@ export function createObjectMapQuery(
     const { nodes, edges } = drawing.canvas.finish(options)
     const count = nodes.reduce(
       (sum, node) => sum + (node.type === 'object' || node.type === 'stack' ? node.count : 0),
-      drawing.canvas.omitted,
+      drawing.canvas.omittedCount,
     )
     const subjectNode = nodes.find(node => node.isSubject)
-    const state = worse(subjectNode?.health.state ?? null, subjectNode?.descendantHealth ?? null)
+    const state = worstOf(subjectNode?.health.state ?? null, subjectNode?.descendantHealth ?? null)
     // The health of webhooks, CRDs and APIServices comes from the admission reports.
     const coverage = combineCoverage(extensionGroupPattern.test(info.group) ? reader.evidence.reports : [])
     return {
@@ -75,11 +75,11 @@ export function createObjectMapQuery(
           isExpanded: true,
           nodes,
           edges,
-          omitted: drawing.canvas.omitted,
+          omitted: drawing.canvas.omittedCount,
         },
       ],
       omittedGroups: 0,
-      objects: count,
+      objectCount: count,
       notices: subject !== null && reader.graph.rootOf(subject) === null ? [formatCycleNotice(subject)] : [],
     }
   }
@@ -89,7 +89,7 @@ function addOwners(drawing: Drawing, reader: ClusterReader, subject: GraphResour
   const visited = new Set([subject])
   for (const resource of visited)
     for (const link of resource.owners) {
-      const { facts: resources, availability } = reader.find(link)
+      const { summaries: resources, availability } = reader.find(link)
       if (resources.length === 0)
         drawing.canvas.connect(
           drawing.addPlaceholder(link, availability, resource),
@@ -116,24 +116,24 @@ function addConsumers(drawing: Drawing, reader: ClusterReader, subject: GraphRes
   const consumerKinds = [...(kindInfo(subject.kind).usedBy ?? []), ...getConstraintKinds(reader, subject)]
   for (const kind of new Set([...consumerKinds.map(internKind), ...selectorKinds])) {
     // Any namespace can grant a role to a ServiceAccount or attach a route to a Gateway.
-    const isAnywhere =
+    const isClusterWide =
       subject.kind.kind === 'Gateway' ||
       (kind.kind === 'RoleBinding' && subject.kind.key === '/ServiceAccount')
     loader.require(
       kind,
-      isAnywhere || api.findKind(kind.group, kind.kind)?.namespaced === false ? '' : subject.namespace,
+      isClusterWide || api.findKind(kind.group, kind.kind)?.namespaced === false ? '' : subject.namespace,
     )
   }
   addReferrers(drawing, reader, subject)
-  const selecting = selectorKinds
+  const selectedBy = selectorKinds
     .flatMap(kind => [...graph.ofKind(kind)])
     .filter(
       ({ namespace, links }) =>
         namespace === subject.namespace &&
         links.some(({ selector }) => selector !== null && matchesLabels(selector, subject.podLabels ?? {})),
     )
-  drawing.addReferrers(selecting, subject.id, 'selects')
-  for (const service of selecting.filter(({ kind }) => kind.key === '/Service')) {
+  drawing.addReferrers(selectedBy, subject.id, 'selects')
+  for (const service of selectedBy.filter(({ kind }) => kind.key === '/Service')) {
     for (const kind of routeKinds) loader.require(internKind(kind), service.namespace)
     addReferrers(drawing, reader, service)
   }

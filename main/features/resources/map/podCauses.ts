@@ -58,7 +58,7 @@ export function workloadOf(resource: GraphResource, { reader }: RuleContext): Gr
 
 export function explainNodeFailure(pod: GraphResource, { reader, explain }: RuleContext): Explanation | null {
   const link = pod.links.find(({ relation }) => relation === 'runs on')
-  const node = link && reader.find(link).facts[0]
+  const node = link && reader.find(link).summaries[0]
   return node?.health.reason.startsWith('NotReady') ? explain(node) : null
 }
 
@@ -70,7 +70,7 @@ function explainPvcFailure(
   for (const link of pod.links) {
     if (link.kind !== pvcKind) continue
     if (reader.isMissing(link)) return explainMissing(pod, link, since)
-    const [pvc] = reader.find(link).facts
+    const [pvc] = reader.find(link).summaries
     if (pvc === undefined || pvc.health.state === 'healthy') continue
     const cause = explain(pvc)
     if (cause !== null) return cause
@@ -148,13 +148,13 @@ function explainMissingConfig(
       name,
     )
   const [, kind, name = ''] = /\b(secret|configmap)s? "([^"]+)" not found/.exec(message) ?? []
-  if (kind !== undefined && reader.find(linkFor(kind, name)).facts.length === 0)
+  if (kind !== undefined && reader.find(linkFor(kind, name)).summaries.length === 0)
     return explainMissing(pod, linkFor(kind, name), since)
   const [, key, keyKind, keyName = ''] =
     /couldn't find key (\S+) in (Secret|ConfigMap) \S+\/(\S+)/.exec(message) ?? []
   if (keyKind !== undefined) {
     const link = linkFor(keyKind, keyName)
-    const responsible = reader.find(link).facts[0] ?? explainMissing(pod, link).cause.responsible
+    const responsible = reader.find(link).summaries[0] ?? explainMissing(pod, link).cause.responsible
     return createExplanation('key', responsible, {
       title: `${keyKind} ${keyName} has no key ${key}`,
       detail: message,
@@ -162,8 +162,8 @@ function explainMissingConfig(
       key: `${link.id}|${key}`,
     })
   }
-  const missing = pod.links.find(link => !link.isOptional && reader.isMissing(link))
-  return missing === undefined ? null : explainMissing(pod, missing, since)
+  const missingLink = pod.links.find(link => !link.isOptional && reader.isMissing(link))
+  return missingLink === undefined ? null : explainMissing(pod, missingLink, since)
 }
 
 function explainSlowStart(

@@ -16,7 +16,7 @@ interface CauseGroup extends Outage {
   readonly roots: Map<string, LinkedObject>
   /** The errors that stalled controllers report, by cause ID. */
   readonly errors: Map<string, Evidence>
-  pods: number
+  podCount: number
 }
 
 interface ProblemOptions {
@@ -55,7 +55,7 @@ export function createProblemsQuery({ isBackground, listAll }: ProblemOptions): 
         .slice(0, listAll ? undefined : maxProblems)
         .map(group => toProblem(group, listAll ? undefined : maxAffected)),
       total: groups.length,
-      risks: reports.reduce((sum, { risks = 0 }) => sum + risks, 0),
+      riskCount: reports.reduce((sum, { riskCount = 0 }) => sum + riskCount, 0),
       isPaused,
     }
   }
@@ -88,14 +88,14 @@ async function groupByCause(
     if (isEarlier(cause, group.cause)) group.cause = cause
     const root = graph.rootOf(resource) ?? resource
     group.roots.set(root.id, toLinkedObject(root))
-    if (resource.kind === podKind) group.pods++
+    if (resource.kind === podKind) group.podCount++
   }
-  return [...groups.values()].sort(worstFirst)
+  return [...groups.values()].sort(bySeverity)
 }
 
 function createGroup(outage: Outage, affected: readonly LinkedObject[] = []): CauseGroup {
   const roots = new Map(affected.map(item => [idOfObject(item), item]))
-  return { ...outage, roots, errors: new Map(), pods: 0 }
+  return { ...outage, roots, errors: new Map(), podCount: 0 }
 }
 
 /** Orders causes by time, then name, so that a group's representative cause is deterministic. */
@@ -104,19 +104,19 @@ function isEarlier(a: Cause, b: Cause): boolean {
   return order === 0 ? `${a.responsible.name} ${a.title}` < `${b.responsible.name} ${b.title}` : order < 0
 }
 
-function worstFirst(a: CauseGroup, b: CauseGroup): number {
+function bySeverity(a: CauseGroup, b: CauseGroup): number {
   return (
     effectOrder.indexOf(a.effect) - effectOrder.indexOf(b.effect) ||
     severityOf(b.cause.state) - severityOf(a.cause.state) ||
     b.roots.size - a.roots.size ||
-    b.pods - a.pods ||
+    b.podCount - a.podCount ||
     b.cause.since - a.cause.since ||
     (a.cause.id < b.cause.id ? -1 : 1)
   )
 }
 
 function toProblem(
-  { cause, effect, chain, failures, remedy, roots, errors, pods }: CauseGroup,
+  { cause, effect, chain, failures, remedy, roots, errors, podCount }: CauseGroup,
   limit?: number,
 ): ClusterProblem {
   // The title and detail describe only the first failure.
@@ -145,7 +145,7 @@ function toProblem(
       .filter((id, index) => limit === undefined || index < limit || id.startsWith('/HelmRelease|'))
       .flatMap(id => roots.get(id) ?? []),
     affectedCount: roots.size,
-    podCount: pods,
+    podCount,
   }
 }
 

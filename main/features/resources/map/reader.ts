@@ -22,7 +22,7 @@ import { type Availability, type Filter, GraphLoader } from './loader.ts'
 import { getScannedKinds, KindScan, type ScanPurpose } from './scan.ts'
 
 export interface LookupResult {
-  readonly facts: readonly GraphResource[]
+  readonly summaries: readonly GraphResource[]
   readonly availability: Availability
 }
 
@@ -53,7 +53,7 @@ export class ClusterReader {
   readonly #onChange: () => void
   readonly #scans = new Map<string, KindScan>()
   readonly #usedScans = new Set<KindScan>()
-  readonly #skipped = new Map<string, AppErrorBody>()
+  readonly #skippedKinds = new Map<string, AppErrorBody>()
 
   constructor(options: KindWatchOptions, clock: Clock, sources: EvidenceSources) {
     this.evidence = new LiveEvidence(sources, options.api, options.onChange)
@@ -73,27 +73,27 @@ export class ClusterReader {
     const availability = this.loader.require(kind, namespace, filter)
     if (selector !== null && kind === podKind)
       return {
-        facts: [...this.graph.selected(namespace, selector)],
+        summaries: [...this.graph.select(namespace, selector)],
         availability: this.#requireWorkloads(availability, namespace),
       }
     const resource = selector === null ? this.graph.target(link) : undefined
-    if (resource !== undefined) return { facts: [resource], availability }
-    if (selector === null && namespace !== '') return { facts: [], availability }
+    if (resource !== undefined) return { summaries: [resource], availability }
+    if (selector === null && namespace !== '') return { summaries: [], availability }
     const matches = (item: GraphResource): boolean =>
       selector === null
         ? item.name === name && item.namespace !== ''
         : matchesLabels(selector, item.labels) && (namespace === '' || item.namespace === namespace)
-    return { facts: [...this.graph.ofKind(kind)].filter(matches), availability }
+    return { summaries: [...this.graph.ofKind(kind)].filter(matches), availability }
   }
 
   /** True only if the target is known not to exist. */
   isMissing(link: Link): boolean {
-    if (link.selector !== null && !this.graph.selected(link.namespace, link.selector).next().done) {
-      if (!this.loader.has(podKind, link.namespace)) this.find(link)
+    if (link.selector !== null && !this.graph.select(link.namespace, link.selector).next().done) {
+      if (!this.loader.isLoaded(podKind, link.namespace)) this.find(link)
       return false
     }
-    const { facts, availability } = this.find(link)
-    return facts.length === 0 && availability === 'known'
+    const { summaries, availability } = this.find(link)
+    return summaries.length === 0 && availability === 'known'
   }
 
   /** Whether the object is within `scope`. If not, its related objects are loaded on demand. */
@@ -108,13 +108,13 @@ export class ClusterReader {
     if (!kinds.includes(link.kind) || (namespace !== '' && link.namespace !== namespace)) return undefined
     return link.selector === null
       ? this.graph.target(link)
-      : this.graph.selected(link.namespace, link.selector).next().value
+      : this.graph.select(link.namespace, link.selector).next().value
   }
 
   /** The links of an object, including a policy binding's parameters. */
   linksOf(resource: GraphResource): readonly Link[] {
     const policyLink = resource.links.find(link => link.relation === 'binds')
-    const policy = policyLink && this.find(policyLink).facts[0]?.object
+    const policy = policyLink && this.find(policyLink).summaries[0]?.object
     if (!policy || resource.object === null) return resource.links
     return [
       ...resource.links,
@@ -126,7 +126,7 @@ export class ClusterReader {
   rootOf(resource: GraphResource): GraphResource {
     if (this.graph.rootOf(resource) === null) return resource
     const [link] = resource.owners
-    const owner = link && this.find(link).facts[0]
+    const owner = link && this.find(link).summaries[0]
     return owner === undefined ? resource : this.rootOf(owner)
   }
 
@@ -143,7 +143,7 @@ export class ClusterReader {
       : []) {
       const sample = this.#getScan(namespace, 'owners').sampleOf(info)
       if (sample?.ownerUids.has(uid)) kinds.add(internKind(info))
-      if (sample?.error && scanAllKinds) this.#skipped.set(info.kind, sample.error)
+      if (sample?.error && scanAllKinds) this.#skippedKinds.set(info.kind, sample.error)
     }
     for (const kind of kinds) this.loader.require(kind, namespace, () => this.#childFilter(resource, kind))
   }
@@ -163,7 +163,7 @@ export class ClusterReader {
     const scan = kinds.length > maxUnscannedKinds ? this.#getScan(namespace, 'instances') : null
     // An unavailable API group may hide kinds. Metrics APIs have no objects to watch.
     for (const { groupVersion, error } of this.api.discovery.get().failures)
-      if (!groupVersion.includes('metrics.')) this.#skipped.set(groupVersion, error)
+      if (!groupVersion.includes('metrics.')) this.#skippedKinds.set(groupVersion, error)
     let count = 0
     for (const info of kinds) {
       const sample = scan?.sampleOf(info)
@@ -174,7 +174,7 @@ export class ClusterReader {
         sample?.error ??
         (++count > maxCustomKinds || (sample?.count ?? 0) > maxCustomObjects ? tooManyKindsError : null)
       if (error === null) this.loader.require(internKind(info), info.namespaced ? namespace : '')
-      else this.#skipped.set(info.kind, error)
+      else this.#skippedKinds.set(info.kind, error)
     }
   }
 
@@ -189,13 +189,13 @@ export class ClusterReader {
     const { unreadable, staleSince } = this.loader.releaseUnused()
     for (const [key, scan] of this.#scans)
       if (!this.#usedScans.has(scan) && this.#scans.delete(key)) scan.release(this.#onChange)
-    const skipped = [...this.#skipped].map(([kind, error]) => ({ kind, error }))
+    const skipped = [...this.#skippedKinds].map(([kind, error]) => ({ kind, error }))
     const skippedSummary =
       skipped.length > 10
         ? skipped.slice(0, 1).map(({ error }) => ({ kind: pluralize(skipped.length, 'kind'), error }))
         : skipped
     this.#usedScans.clear()
-    this.#skipped.clear()
+    this.#skippedKinds.clear()
     return { complete, unreadable: [...unreadable, ...skippedSummary], staleSince }
   }
 
@@ -206,9 +206,9 @@ export class ClusterReader {
     this.evidence.close()
   }
 
-  #requireWorkloads(pods: Availability, namespace: string): Availability {
-    const templates = templateKinds.map(kind => this.loader.require(kind, namespace))
-    return pods === 'known' && templates.includes('loading') ? 'loading' : pods
+  #requireWorkloads(podState: Availability, namespace: string): Availability {
+    const workloadStates = templateKinds.map(kind => this.loader.require(kind, namespace))
+    return podState === 'known' && workloadStates.includes('loading') ? 'loading' : podState
   }
 
   /** Pods and ReplicaSets are numerous, so they are requested by the selector of their topmost workload. */

@@ -41,7 +41,7 @@ export class RootCauses {
    * server calls that backend. Keyed by object ID.
    */
   readonly #backendCauses = new Map<string, Cause>()
-  readonly #byObject = new Map<string, Failure>()
+  readonly #failuresById = new Map<string, Failure>()
 
   constructor(failures: readonly Failure[], context: RuleContext) {
     const rank = ({ effect }: Failure): number => effectOrder.indexOf(effect)
@@ -55,7 +55,7 @@ export class RootCauses {
     )
     for (const failure of sorted.toReversed())
       for (const object of [failure.responsible, ...(failure.affected ?? [])])
-        this.#byObject.set(idOfObject(object), failure)
+        this.#failuresById.set(idOfObject(object), failure)
     const paths = sorted.flatMap(failure => this.#resolvePath(failure) ?? [])
     for (const { root } of paths)
       if (/^(scaledToZero|endpoints)$/.test(root.code))
@@ -65,14 +65,14 @@ export class RootCauses {
   }
 
   get failingResources(): readonly GraphResource[] {
-    return [...this.#byObject.keys(), ...this.#backendCauses.keys()].flatMap(
+    return [...this.#failuresById.keys(), ...this.#backendCauses.keys()].flatMap(
       id => this.#context.reader.graph.get(id) ?? [],
     )
   }
 
   /** Returns the object's most severe failure. */
   failureOf(id: string): Failure | undefined {
-    return this.#byObject.get(id)
+    return this.#failuresById.get(id)
   }
 
   /** Returns the object's root cause. `explanation` is derived from the object's own symptoms. */
@@ -83,8 +83,8 @@ export class RootCauses {
     return root === undefined ? null : (this.outages.get(root.id)?.cause ?? root)
   }
 
-  #findBlocker(result: Explanation | null): Failure | undefined {
-    return result?.errorKeys?.map(key => this.#blockers.get(key)).find(Boolean)
+  #findBlocker(explanation: Explanation | null): Failure | undefined {
+    return explanation?.errorKeys?.map(key => this.#blockers.get(key)).find(Boolean)
   }
 
   /** Returns null on a cycle, such as a webhook that blocks its own Pods. */
@@ -121,7 +121,7 @@ export class RootCauses {
     if (dependency === undefined) return null
     const link = toLink(reader, dependency)
     if (dependency.ref === null) return explainMissing(null, link)
-    const [service] = reader.find(link).facts
+    const [service] = reader.find(link).summaries
     return service === undefined ? null : explainService(service, this.#context)
   }
 }
@@ -132,7 +132,7 @@ function explainService(service: GraphResource, context: RuleContext): Explanati
   const link = service.links.find(({ selector }) => selector !== null)
   if (link === undefined) return null
   if (reader.isMissing(link)) return explainMissing(service, link)
-  const selected = reader.find(link).facts.toSorted(byId)
+  const selected = reader.find(link).summaries.toSorted(byId)
   for (const resource of selected) {
     const result = explain(resource)
     if (result !== null) return { ...result, chain: [toLinkedObject(workloadOf(resource, context))] }

@@ -52,7 +52,7 @@ export class RouteCauses {
       if (servedKinds.every(kind => reader.graph.ofKind(kind).size === 0)) return null
     }
     const services = route.links.flatMap(link =>
-      link.relation === 'routes to' && link.kind.key === '/Service' ? reader.find(link).facts : [],
+      link.relation === 'routes to' && link.kind.key === '/Service' ? reader.find(link).summaries : [],
     )
     const proxies = this.#findProxyPods(route)
     const names = [...new Set([...services, ...proxies].map(({ namespace }) => namespace))]
@@ -64,14 +64,14 @@ export class RouteCauses {
       ? names.map(name => reader.find(linkByName(reader.api, namespaceKind, '', name)))
       : []
     if ([...backends, ...namespaces].some(({ availability }) => availability !== 'known')) return null
-    if (namespaces.some(({ facts: resources }) => resources.length === 0)) return null
-    const objects = [...services, ...policies, ...namespaces.flatMap(({ facts: resources }) => resources)]
-    const pods = distinctPods(backends.flatMap(({ facts: resources }) => resources))
+    if (namespaces.some(({ summaries: resources }) => resources.length === 0)) return null
+    const objects = [...services, ...policies, ...namespaces.flatMap(({ summaries: resources }) => resources)]
+    const pods = distinctPods(backends.flatMap(({ summaries: resources }) => resources))
     const inputs = [...proxies, ...objects, ...pods]
-    const last = resultCache.get(route)
+    const cached = resultCache.get(route)
     const isSame =
-      last?.inputs.length === inputs.length && inputs.every((item, index) => item === last.inputs[index])
-    const result = isSame ? last.result : findBlockedBackend(route, objects, pods, proxies)
+      cached?.inputs.length === inputs.length && inputs.every((item, index) => item === cached.inputs[index])
+    const result = isSame ? cached.result : findBlockedBackend(route, objects, pods, proxies)
     resultCache.set(route, { inputs, result })
     return result === null || this.#hasPossibleCniPolicies(names) ? null : result
   }
@@ -79,9 +79,9 @@ export class RouteCauses {
   /** A Cilium or Calico policy can allow traffic that no NetworkPolicy allows. */
   #hasPossibleCniPolicies(namespaces: readonly string[]): boolean {
     const { resources, failures } = this.#reader.api.discovery.get()
-    const failed = failures.map(({ groupVersion }) => parseApiVersion(groupVersion).group)
+    const failedGroups = failures.map(({ groupVersion }) => parseApiVersion(groupVersion).group)
     return (
-      failed.some(group => !isBuiltInGroup(group) && !group.includes('metrics.')) ||
+      failedGroups.some(group => !isBuiltInGroup(group) && !group.includes('metrics.')) ||
       this.#list(resources.filter(isUnevaluatedKind).map(internKind), namespaces)?.length !== 0
     )
   }
@@ -90,11 +90,13 @@ export class RouteCauses {
   #list(targetKinds: readonly Kind[], namespaces: readonly string[]): readonly GraphResource[] | null {
     const { api, graph, loader } = this.#reader
     const lists = targetKinds.flatMap(kind => {
-      const all = getOrCreate(this.#byNamespace, kind, () =>
+      const byNamespace = getOrCreate(this.#byNamespace, kind, () =>
         Map.groupBy(graph.ofKind(kind), item => item.namespace),
       )
       const scopes = api.findKind(kind.group, kind.kind)?.namespaced ? namespaces : ['']
-      return scopes.map(scope => (loader.require(kind, scope) === 'known' ? (all.get(scope) ?? []) : null))
+      return scopes.map(scope =>
+        loader.require(kind, scope) === 'known' ? (byNamespace.get(scope) ?? []) : null,
+      )
     })
     return lists.every(list => list !== null) ? lists.flat() : null
   }
@@ -104,7 +106,7 @@ export class RouteCauses {
     const className = textAt(networkSpec, 'className')
     if (className !== '') {
       const kind = { group: 'networking.k8s.io', kind: 'IngressClass' }
-      const [ingressClass] = this.#reader.find(linkByName(this.#reader.api, kind, '', className)).facts
+      const [ingressClass] = this.#reader.find(linkByName(this.#reader.api, kind, '', className)).summaries
       const name = ingressControllers.get(textAt(ingressClass?.networkSpec, 'controller'))
       return name === undefined
         ? []
@@ -114,11 +116,11 @@ export class RouteCauses {
     const pods = parents.map(({ kind, namespace, name }) => {
       if (kind.kind !== 'Gateway') return []
       // The standard label, from GEP-1762. Envoy Gateway runs the Pods in its own namespace.
-      const local = this.#findPodsByLabels(namespace, { 'gateway.networking.k8s.io/gateway-name': name })
-      const owner = 'gateway.envoyproxy.io/owning-gateway'
-      return local.length > 0
-        ? local
-        : this.#findPodsByLabels('', { [`${owner}-name`]: name, [`${owner}-namespace`]: namespace })
+      const localPods = this.#findPodsByLabels(namespace, { 'gateway.networking.k8s.io/gateway-name': name })
+      const prefix = 'gateway.envoyproxy.io/owning-gateway'
+      return localPods.length > 0
+        ? localPods
+        : this.#findPodsByLabels('', { [`${prefix}-name`]: name, [`${prefix}-namespace`]: namespace })
     })
     return pods.some(({ length }) => length === 0) ? [] : pods.flat()
   }
@@ -131,7 +133,7 @@ export class RouteCauses {
     return getOrCreate(this.#pods, `${namespace}|${labelSelector}`, () => {
       const names = namespace === '' ? this.#list([namespaceKind], [])?.map(({ name }) => name) : [namespace]
       if (!names || loader.require(podKind, namespace, () => ({ labelSelector })) !== 'known') return []
-      return distinctPods(names.flatMap(name => [...graph.selected(name, selector)]))
+      return distinctPods(names.flatMap(name => [...graph.select(name, selector)]))
     })
   }
 }

@@ -114,7 +114,7 @@ export class KindScan {
     if (this.#abort.signal.aborted || !this.isComplete) return
     for (const listener of this.#listeners) listener()
     this.#timer?.cancel()
-    const next = async (): Promise<void> => {
+    const scanNext = async (): Promise<void> => {
       const kinds = this.#kinds
       if (kinds[index] !== undefined) await this.#read(kinds[index])
       this.#scheduleNext(index + 1 < kinds.length ? index + 1 : 0)
@@ -122,7 +122,7 @@ export class KindScan {
     this.#timer = getRequestBudget(this.#api.session, this.#clock).after(
       index === 0 ? rescanAfterMs : 0,
       1,
-      () => void next(),
+      () => void scanNext(),
     )
   }
 

@@ -3,7 +3,7 @@
 import type { Slicer } from '#main/cluster/watch/index.ts'
 import type { Coverage, MapGroup, MapOptions, ResourceMap } from '#shared/ipc/index.ts'
 import type { Failure, HealthState } from '#shared/kinds/index.ts'
-import { severityOf, worse } from './causes.ts'
+import { severityOf, worstOf } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
 import { Drawing } from './drawing.ts'
 import { type GraphResource, isProblem, isUnhealthy, pvcKind, secretKind } from './facts.ts'
@@ -26,7 +26,7 @@ interface GroupEntry {
 
 export const maxNodes = 300
 /** Multiplies the node limit while drawing, because most nodes are later collapsed into their workload. */
-const foldRatio = 4
+const nodeBudgetFactor = 4
 const minNodesPerGroup = 30
 const maxGroups = 200
 const maxAutoExpanded = 3
@@ -69,7 +69,7 @@ export class ScopeMap {
       // Helm keeps the status of a release in Secrets.
       const isUnknown = isRelease && reader.loader.require(secretKind, group.namespace) === 'unreadable'
       let problem: HealthState | null = release?.state ?? (isUnknown ? 'unknown' : null)
-      for (const part of parts) problem = worse(problem, problems.get(part) ?? null)
+      for (const part of parts) problem = worstOf(problem, problems.get(part) ?? null)
       const entry = { group, parts, release, problem }
       if (isSelected(entry, options, reader.graph, prominent)) entries.push(entry)
     }
@@ -96,7 +96,7 @@ export class ScopeMap {
             id,
             diagnosis,
             options,
-            maxNodes: Math.max(remainingNodes, minNodesPerGroup) * foldRatio,
+            maxNodes: Math.max(remainingNodes, minNodesPerGroup) * nodeBudgetFactor,
             subject: null,
             isInGroup,
             prominent,
@@ -107,7 +107,7 @@ export class ScopeMap {
       groups.push(toMapGroup(entry, drawing, options, Math.max(remainingNodes, minNodesPerGroup)))
       remainingNodes -= groups.at(-1)?.nodes.length ?? 0
     }
-    return { groups, omittedGroups: entries.length - visible.length, objects: grouping.size, notices }
+    return { groups, omittedGroups: entries.length - visible.length, objectCount: grouping.size, notices }
   }
 
   #createGroupings(graph: ResourceGraph): Readonly<Record<MapOptions['groupBy'], Grouping>> {
@@ -179,12 +179,12 @@ async function findProblems(
     if (slicer.shouldYield()) await slicer.pause()
     const group = grouping.groupOf(resource)
     if (group === undefined || diagnosis.isSuperseded(resource)) continue
-    const state = worse(
+    const state = worstOf(
       isUnhealthy(resource) ? resource.health.state : null,
       diagnosis.causeOf(resource)?.state ?? null,
     )
     if (state === null) continue
-    problems.set(group, worse(problems.get(group) ?? null, state))
+    problems.set(group, worstOf(problems.get(group) ?? null, state))
     markWithOwners(resource, graph, prominent)
   }
   return problems
@@ -258,7 +258,7 @@ function toMapGroup(
     state: problem ?? getBaseState(parts),
     isExpanded: drawing !== null,
     ...(drawing?.canvas.finish(options, maxVisible) ?? { nodes: [], edges: [] }),
-    omitted: drawing?.canvas.omitted ?? 0,
+    omitted: drawing?.canvas.omittedCount ?? 0,
   }
 }
 

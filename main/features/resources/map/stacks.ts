@@ -127,8 +127,8 @@ export function getStackFields(
   const kinds = [...counts.values()].sort((a, b) => (a.kind < b.kind ? -1 : 1))
   const { state = null, reason = '' } = resources[0]?.health ?? {}
   const kind = kinds.length > 1 ? 'Configuration' : (kinds[0]?.kind ?? '')
-  const idle = kind === 'ReplicaSet' ? 'Scaled to zero' : ''
-  const fallback = state === null ? idle : state === 'healthy' ? 'Ready' : 'Not ready'
+  const idleReason = kind === 'ReplicaSet' ? 'Scaled to zero' : ''
+  const defaultReason = state === null ? idleReason : state === 'healthy' ? 'Ready' : 'Not ready'
   return {
     type: 'stack',
     kind,
@@ -136,6 +136,6 @@ export function getStackFields(
       .map(item => pluralize(item.count, item.kind, item.kind === pvcKind.kind ? 'PVCs' : pluralOf(item)))
       .join(', '),
     count: resources.length,
-    health: { state, reason: reason || fallback, ready: '' },
+    health: { state, reason: reason || defaultReason, ready: '' },
   }
 }

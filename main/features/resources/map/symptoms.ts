@@ -24,7 +24,7 @@ export interface Symptom {
   readonly message: string
   readonly since: number
   /** For an event, `since` is its latest occurrence, and this is its first. */
-  readonly first?: number
+  readonly firstSeen?: number
   readonly exitCode?: number
   /** For a namespace, the message that lists its remaining resources. */
   readonly remaining?: string
@@ -47,14 +47,14 @@ export function detectSymptom({ group, kind }: KindName, object: KubeObject, hea
   if (group === '' && kind === 'Event') return detectEventSymptom(object)
   const deletedAt = timeAt(object, 'metadata', 'deletionTimestamp')
   if (deletedAt !== 0) {
-    const blocking = [
+    const blockingCondition = [
       'NamespaceDeletionDiscoveryFailure',
       'NamespaceDeletionContentFailure',
       'NamespaceFinalizersRemaining',
     ]
       .map(type => findCondition(object, type))
       .find(item => textAt(item, 'status') === 'True')
-    const message = textAt(blocking, 'message')
+    const message = textAt(blockingCondition, 'message')
     const remaining = textAt(findCondition(object, 'NamespaceContentRemaining'), 'message')
     return { ...createSymptom('deleting', finalizersOf(object).join(', '), message, deletedAt), remaining }
   }
@@ -78,14 +78,14 @@ export function detectSymptom({ group, kind }: KindName, object: KubeObject, hea
 function detectEventSymptom(event: KubeObject): Symptom | null {
   const reason = textAt(event, 'reason')
   if (!eventReasons.test(reason)) return null
-  const last =
+  const lastSeen =
     Math.max(
       timeAt(event, 'series', 'lastObservedTime'),
       timeAt(event, 'lastTimestamp'),
       timeAt(event, 'eventTime'),
     ) || timeAt(event, 'metadata', 'creationTimestamp')
-  const first = timeAt(event, 'firstTimestamp') || timeAt(event, 'eventTime') || last
-  return { ...createSymptom('event', reason, textAt(event, 'message'), last), first }
+  const firstSeen = timeAt(event, 'firstTimestamp') || timeAt(event, 'eventTime') || lastSeen
+  return { ...createSymptom('event', reason, textAt(event, 'message'), lastSeen), firstSeen }
 }
 
 function detectPodSymptom(pod: KubeObject): Symptom {
@@ -107,9 +107,9 @@ function detectPodSymptom(pod: KubeObject): Symptom {
     if (result !== null) return result
   }
   if (phase === 'Failed') return createSymptom('rejected', phase, textAt(pod, 'status', 'message'), since)
-  const waiting = statuses.find(status => at(status, 'ready') !== true)
+  const unready = statuses.find(status => at(status, 'ready') !== true)
   const message = textAt(findCondition(pod, 'Ready'), 'message')
-  return createSymptom(phase === 'Running' ? 'notReady' : 'starting', textAt(waiting, 'name'), message, since)
+  return createSymptom(phase === 'Running' ? 'notReady' : 'starting', textAt(unready, 'name'), message, since)
 }
 
 function detectContainerSymptom(pod: KubeObject, status: unknown, since: number): Symptom | null {

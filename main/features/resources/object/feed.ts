@@ -33,11 +33,11 @@ export class ObjectFeed {
   readonly #options: FeedOptions
   readonly #context: ContextId
   readonly #ref: ObjectRef
-  readonly #observed = new ObservedRevisions()
+  readonly #history = new ObservedRevisions()
   readonly #listeners = new Set<() => void>()
   #status: ObjectPhase = { phase: 'loading' }
   #object: KubeObject | null = null
-  #masked: KubeObject | null = null
+  #maskedObject: KubeObject | null = null
   #rolloutRevisions: readonly RolloutRevision[] = []
   #rolloutVersion = ''
   #rolloutError: AppErrorBody | undefined
@@ -59,7 +59,7 @@ export class ObjectFeed {
 
   /** The size of all recorded versions, as JSON string length. */
   get bytes(): number {
-    return this.#observed.bytes
+    return this.#history.bytes
   }
 
   /** The feed starts with the first listener and stops when the last one unsubscribes. */
@@ -87,8 +87,8 @@ export class ObjectFeed {
   state(): ObjectState {
     return {
       status: this.#status,
-      object: this.#masked,
-      revisions: [...this.#observed.list(), ...this.#rolloutRevisions.map(entry => entry.revision)],
+      object: this.#maskedObject,
+      revisions: [...this.#history.list(), ...this.#rolloutRevisions.map(entry => entry.revision)],
       ...(this.#rolloutError === undefined ? {} : { storedRevisionsError: this.#rolloutError }),
     }
   }
@@ -96,9 +96,7 @@ export class ObjectFeed {
   /** Returns a recorded revision, with Secret data masked. */
   revision(id: string): KubeObject | null {
     const object =
-      this.#observed.find(id) ??
-      this.#rolloutRevisions.find(entry => entry.revision.id === id)?.object ??
-      null
+      this.#history.find(id) ?? this.#rolloutRevisions.find(entry => entry.revision.id === id)?.object ?? null
     return object === null ? null : this.#mask(object)
   }
 
@@ -150,7 +148,7 @@ export class ObjectFeed {
   async #readAndWatch(api: ApiClient, signal: AbortSignal): Promise<void> {
     const info = api.find(this.#ref.resource)
     if (info !== null && !info.verbs.includes('get') && !info.verbs.includes('list'))
-      throw createOnlyError(info)
+      throw notStoredError(info)
     await this.#read(api, info, signal)
     if (!signal.aborted) await this.#watch(api, signal)
     if (signal.aborted) return
@@ -240,8 +238,8 @@ export class ObjectFeed {
 
   #setObject(object: KubeObject, api: ApiClient): void {
     this.#object = object
-    this.#masked = this.#mask(object)
-    this.#observed.add(object, this.#options.clock.now())
+    this.#maskedObject = this.#mask(object)
+    this.#history.add(object, this.#options.clock.now())
     this.#loadRolloutRevisions(object, api)
     this.#setLive()
   }
@@ -293,7 +291,7 @@ function isPermanentError(error: AppErrorBody): boolean {
   return error.kind === 'denied' || error.kind === 'gone' || error.kind === 'invalid'
 }
 
-function createOnlyError(info: ResourceInfo): AppError {
+function notStoredError(info: ResourceInfo): AppError {
   return new AppError({
     kind: 'invalid',
     message: `${info.kind} objects are not stored. The API server supports only the create verb for them.`,

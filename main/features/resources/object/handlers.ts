@@ -12,7 +12,7 @@ export type ObjectsOptions = Omit<FeedOptions, 'random'> & Partial<FeedOptions>
 export function createObjectService(options: ObjectsOptions) {
   const store = new FeedStore({ random: Math.random, ...options })
   return {
-    handlers: objectHandlers(store, options),
+    handlers: createHandlers(store, options),
     /** Watches an unmasked object, sharing the renderer's watch. For use in the main process only. */
     watch: (context: ContextId, ref: ObjectRef, listener: () => void) => {
       const { feed, close } = store.open(context, ref, listener)
@@ -27,7 +27,7 @@ export function createObjectService(options: ObjectsOptions) {
   }
 }
 
-function objectHandlers(store: FeedStore, options: ObjectsOptions): HandlersOf<'objects'> {
+function createHandlers(store: FeedStore, options: ObjectsOptions): HandlersOf<'objects'> {
   return {
     'objects.watch': ({ context, ref }, notify) => {
       queueMicrotask(notify)

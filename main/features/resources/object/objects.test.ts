@@ -14,7 +14,7 @@ afterEach(() => {
   for (const cleanup of cleanups.splice(0).reverse()) cleanup()
 })
 
-const info = (
+const createResourceInfo = (
   resource: string,
   kind: string,
   verbs = ['get', 'list', 'watch'],
@@ -38,12 +38,12 @@ function createSignal({ signal, idleTimeout }: ApiRequest): AbortSignal | null {
   return AbortSignal.any([AbortSignal.timeout(idleTimeout), ...(signal === undefined ? [] : [signal])])
 }
 
-function createClient(base: string, kinds: readonly ResourceInfo[]): ApiClient {
+function createClient(baseUrl: string, kinds: readonly ResourceInfo[]): ApiClient {
   const request = async (apiRequest: ApiRequest): Promise<ApiResponse> => {
     const query = new URLSearchParams()
     for (const [name, value] of Object.entries(apiRequest.query ?? {}))
       if (value !== undefined) query.set(name, String(value))
-    const response = await fetch(`${base}${apiRequest.path}?${query}`, {
+    const response = await fetch(`${baseUrl}${apiRequest.path}?${query}`, {
       signal: createSignal(apiRequest),
     }).catch(cause => {
       if (apiRequest.signal?.aborted) throw cause
@@ -154,17 +154,21 @@ async function open(
   return { objects, ref, subscribe, ...subscribe() }
 }
 
-const until = (condition: () => boolean) => expect.poll(condition, { interval: 5 }).toBe(true)
+const waitUntil = (condition: () => boolean) => expect.poll(condition, { interval: 5 }).toBe(true)
 
 describe('objects.watch', () => {
   it('reads once, then watches and records each version, newest first', async () => {
     const server = new FakeServer()
     server.put(configMap('settings', { a: '1' }))
-    const { state, objects, ref } = await open(server, info('configmaps', 'ConfigMap'), 'settings')
-    await until(() => state()?.status.phase === 'live' && server.watchers.size === 1)
+    const { state, objects, ref } = await open(
+      server,
+      createResourceInfo('configmaps', 'ConfigMap'),
+      'settings',
+    )
+    await waitUntil(() => state()?.status.phase === 'live' && server.watchers.size === 1)
     server.put(configMap('settings', { a: '2' }))
     server.put(configMap('settings', { a: '3' }))
-    await until(() => state()?.revisions.length === 3)
+    await waitUntil(() => state()?.revisions.length === 3)
     expect(state()?.revisions.map(revision => revision.label)).toEqual([
       'resourceVersion 4',
       'resourceVersion 3',
@@ -184,50 +188,50 @@ describe('objects.watch', () => {
   it('keeps a deleted object and detects its re-creation with a new UID', async () => {
     const server = new FakeServer()
     server.put(configMap('x', { a: '1' }))
-    const { state } = await open(server, info('configmaps', 'ConfigMap'), 'x')
-    await until(() => server.watchers.size === 1)
+    const { state } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
+    await waitUntil(() => server.watchers.size === 1)
     server.remove('x')
-    await until(() => state()?.status.phase === 'deleted')
+    await waitUntil(() => state()?.status.phase === 'deleted')
     expect(state()?.object?.data).toEqual({ a: '1' })
     server.put(configMap('x', { a: '2' }, { uid: 'u2' }))
-    await until(() => state()?.status.phase === 'live')
+    await waitUntil(() => state()?.status.phase === 'live')
     expect(state()?.revisions[0]?.label).toContain('recreated')
   })
 
   it('keeps integers beyond 2^53 exact in watch events', async () => {
     const server = new FakeServer()
     server.put(configMap('x', {}))
-    const { state } = await open(server, info('configmaps', 'ConfigMap'), 'x')
-    await until(() => server.watchers.size === 1)
+    const { state } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
+    await waitUntil(() => server.watchers.size === 1)
     server.sendText('{"type":"MODIFIED","object":{"metadata":{"name":"x"},"size":9007199254740993}}\n')
     await expect.poll(() => state()?.object?.size).toBe(9007199254740993n)
   })
 
   it('waits for a missing object to be created', async () => {
     const server = new FakeServer()
-    const { state } = await open(server, info('configmaps', 'ConfigMap'), 'late')
-    await until(() => state()?.status.phase === 'failed')
-    await until(() => server.watchers.size === 1)
+    const { state } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'late')
+    await waitUntil(() => state()?.status.phase === 'failed')
+    await waitUntil(() => server.watchers.size === 1)
     server.put(configMap('late', {}))
-    await until(() => state()?.status.phase === 'live')
+    await waitUntil(() => state()?.status.phase === 'live')
   })
 
   it('recovers from an expired resourceVersion, a disconnect and a malformed event', async () => {
     const server = new FakeServer()
     server.put(configMap('x', { a: '1' }))
-    const { state } = await open(server, info('configmaps', 'ConfigMap'), 'x')
+    const { state } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
     const disruptions: readonly (() => void)[] = [
       () => server.send({ type: 'ERROR', object: { kind: 'Status', code: 410 } }),
       () => server.dropWatches(),
       () => server.sendText('{"type":\n'),
     ]
     for (const [round, disrupt] of disruptions.entries()) {
-      await until(() => server.watchers.size === 1)
+      await waitUntil(() => server.watchers.size === 1)
       const watchesBefore = server.watchRequests
       disrupt()
-      await until(() => server.watchRequests > watchesBefore)
+      await waitUntil(() => server.watchRequests > watchesBefore)
       server.put(configMap('x', { a: `after ${round}` }))
-      await until(
+      await waitUntil(
         () =>
           JSON.stringify(state()?.object?.data) === `{"a":"after ${round}"}` &&
           state()?.status.phase === 'live',
@@ -238,33 +242,33 @@ describe('objects.watch', () => {
   it('reports stale data while the server is unresponsive', async () => {
     const server = new FakeServer()
     server.put(configMap('x', { a: '1' }))
-    const { state } = await open(server, info('configmaps', 'ConfigMap'), 'x')
-    await until(() => server.watchers.size === 1)
+    const { state } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
+    await waitUntil(() => server.watchers.size === 1)
     server.isUnresponsive = true
     await expect.poll(() => state()?.status.phase, { interval: 50 }).toBe('stale')
     expect(state()?.object?.data).toEqual({ a: '1' })
     server.isUnresponsive = false
-    await until(() => state()?.status.phase === 'live')
+    await waitUntil(() => state()?.status.phase === 'live')
   }, 30_000)
 
   it('stops the watch on close and keeps the history', async () => {
     const server = new FakeServer()
     server.put(configMap('x', { a: '1' }))
-    const { close, subscribe } = await open(server, info('configmaps', 'ConfigMap'), 'x')
-    await until(() => server.watchers.size === 1)
+    const { close, subscribe } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
+    await waitUntil(() => server.watchers.size === 1)
     close()
-    await until(() => server.watchers.size === 0)
+    await waitUntil(() => server.watchers.size === 0)
     server.put(configMap('x', { a: '2' }))
     const reopened = subscribe()
-    await until(() => reopened.state()?.revisions.length === 2)
+    await waitUntil(() => reopened.state()?.revisions.length === 2)
   })
 
   it('shares one feed between subscribers', async () => {
     const server = new FakeServer()
     server.put(configMap('x', {}))
-    const { state, subscribe } = await open(server, info('configmaps', 'ConfigMap'), 'x')
+    const { state, subscribe } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
     const other = subscribe()
-    await until(() => state()?.status.phase === 'live' && other.state()?.status.phase === 'live')
+    await waitUntil(() => state()?.status.phase === 'live' && other.state()?.status.phase === 'live')
     expect(server.requests.filter(request => request.startsWith('read'))).toHaveLength(1)
   })
 })
@@ -272,8 +276,8 @@ describe('objects.watch', () => {
 describe('unsupported or forbidden access', () => {
   it('fails for a create-only kind without sending a request', async () => {
     const server = new FakeServer()
-    const { state } = await open(server, info('tokenreviews', 'TokenReview', ['create']), 'x')
-    await until(() => state()?.status.phase === 'failed')
+    const { state } = await open(server, createResourceInfo('tokenreviews', 'TokenReview', ['create']), 'x')
+    await waitUntil(() => state()?.status.phase === 'failed')
     expect(state()?.status).toMatchObject({
       error: { message: expect.stringContaining('only the create verb') },
     })
@@ -283,8 +287,8 @@ describe('unsupported or forbidden access', () => {
   it('reports a forbidden object without retrying in a tight loop', async () => {
     const server = new FakeServer()
     server.errorStatus = () => 403
-    const { state } = await open(server, info('configmaps', 'ConfigMap'), 'x')
-    await until(() => state()?.status.phase === 'failed')
+    const { state } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
+    await waitUntil(() => state()?.status.phase === 'failed')
     expect(state()?.status).toMatchObject({ error: { kind: 'denied' } })
     await new Promise(resolve => setTimeout(resolve, 700))
     expect(server.requests).toHaveLength(1)
@@ -297,7 +301,7 @@ describe('unsupported or forbidden access', () => {
     const server = new FakeServer()
     server.put(configMap('x', { a: '1' }))
     server.errorStatus = errorStatus
-    const { state, objects, ref } = await open(server, info('configmaps', 'ConfigMap'), 'x')
+    const { state, objects, ref } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
     await expect.poll(() => state()?.status).toEqual({ phase: 'live', isPolling: true })
     expect(objects.getCached('c', ref)).toBeNull()
   })
@@ -322,8 +326,8 @@ describe('Secrets', () => {
   it('masks values in the object and its revisions, and reveals one key on request', async () => {
     const server = new FakeServer()
     server.put(secret)
-    const { state, objects, ref } = await open(server, info('secrets', 'Secret'), 's')
-    await until(() => state()?.status.phase === 'live')
+    const { state, objects, ref } = await open(server, createResourceInfo('secrets', 'Secret'), 's')
+    await waitUntil(() => state()?.status.phase === 'live')
     const { signal } = new AbortController()
     const revision = await objects.handlers['objects.revision'](
       { context: 'c', ref, id: state()!.revisions[0]!.id },
@@ -350,11 +354,11 @@ describe('Secrets', () => {
   it('changes the mask when a value changes but its size does not', async () => {
     const server = new FakeServer()
     server.put(secret)
-    const { state } = await open(server, info('secrets', 'Secret'), 's')
-    await until(() => server.watchers.size === 1)
+    const { state } = await open(server, createResourceInfo('secrets', 'Secret'), 's')
+    await waitUntil(() => server.watchers.size === 1)
     const before = (state()!.object!.data as Record<string, string>).key
     server.put({ ...secret, data: { key: 'aHVudGVyMw==' } })
-    await until(() => state()?.revisions.length === 2)
+    await waitUntil(() => state()?.revisions.length === 2)
     expect((state()!.object!.data as Record<string, string>).key).not.toBe(before)
   })
 })
@@ -387,11 +391,11 @@ describe('rollout history', () => {
       server.put(item)
     const { state, objects, ref } = await open(
       server,
-      info('deployments', 'Deployment', undefined, 'apps'),
+      createResourceInfo('deployments', 'Deployment', undefined, 'apps'),
       'web',
-      [info('replicasets', 'ReplicaSet', undefined, 'apps')],
+      [createResourceInfo('replicasets', 'ReplicaSet', undefined, 'apps')],
     )
-    await until(() => state()?.revisions.some(revision => revision.origin === 'stored') === true)
+    await waitUntil(() => state()?.revisions.some(revision => revision.origin === 'stored') === true)
     const history = state()!.revisions.filter(revision => revision.origin === 'stored')
     expect(history.map(revision => revision.label)).toEqual([
       'ReplicaSet web-10, revision 10',

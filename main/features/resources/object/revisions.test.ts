@@ -7,13 +7,13 @@ it.each([
   ['does not flag a single undo', 'abab', 0],
   ['does not flag a series of distinct changes', 'abcdef', 0],
   ['ignores metadata-only generations', 'aaaaba', 0],
-])('%s', (_rule, values, flagged) => {
+])('%s', (_rule, values, flaggedCount) => {
   const revisions = new ObservedRevisions()
   for (const [generation, caBundle] of [...values].entries()) {
     const metadata = { name: 'hook', generation, resourceVersion: String(generation) }
     revisions.add(JSON.parse(JSON.stringify({ metadata, webhooks: [{ caBundle }] })), 0)
   }
-  expect(revisions.list().filter(({ isFlapping }) => isFlapping)).toHaveLength(flagged)
+  expect(revisions.list().filter(({ isFlapping }) => isFlapping)).toHaveLength(flaggedCount)
 })
 
 it('compares objects without a resourceVersion by content, ignoring field order', () => {

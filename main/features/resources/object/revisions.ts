@@ -17,9 +17,9 @@ interface ObservedRevision {
 export class ObservedRevisions {
   #entries: ObservedRevision[] = []
   #bytes = 0
-  #count = 0
+  #lastId = 0
   /** Digests of the latest generations. */
-  #generations: readonly string[] = []
+  #recentDigests: readonly string[] = []
 
   /** Records a version. Returns false if it is the same as the latest one. */
   add(object: KubeObject, observedAt: number): boolean {
@@ -28,7 +28,7 @@ export class ObservedRevisions {
     const text = JSON.stringify(object)
     this.#entries.push({
       revision: {
-        id: `seen:${++this.#count}`,
+        id: `seen:${++this.#lastId}`,
         origin: 'observed',
         part: 'object',
         label: formatLabel(object, last),
@@ -69,11 +69,11 @@ export class ObservedRevisions {
   ): number {
     if (metadata.generation === last?.metadata.generation) return 0
     const digest = hash('sha256', JSON.stringify([metadata.uid, content]))
-    const before = this.#generations
+    const digests = this.#recentDigests
     // A Deployment's generation also increases when its annotations change.
-    if (digest === before.at(-1)) return 0
-    this.#generations = [...before.slice(-5), digest]
-    return before.filter(other => other === digest).length
+    if (digest === digests.at(-1)) return 0
+    this.#recentDigests = [...digests.slice(-5), digest]
+    return digests.filter(other => other === digest).length
   }
 
   #evict(): void {
@@ -94,8 +94,8 @@ function isSameVersion(last: KubeObject, object: KubeObject): boolean {
 function formatLabel(object: KubeObject, last: KubeObject | undefined): string {
   const version = object.metadata.resourceVersion
   const label = version === undefined || version === '' ? 'no resourceVersion' : `resourceVersion ${version}`
-  const isNew = last !== undefined && last.metadata.uid !== object.metadata.uid
-  return isNew ? `${label}, recreated` : label
+  const isRecreated = last !== undefined && last.metadata.uid !== object.metadata.uid
+  return isRecreated ? `${label}, recreated` : label
 }
 
 /** The generation increases on every spec change, so only the metadata needs comparing. */

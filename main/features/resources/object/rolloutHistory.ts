@@ -57,12 +57,12 @@ function toRolloutRevision(owner: KubeObject, item: KubeObject, revision: number
       managers: [],
       isStatusOnly: false,
     },
-    object: templateOnly(owner, revisionTemplate(item, kindOf(owner))),
+    object: toTemplateObject(owner, revisionTemplate(item, kindOf(owner))),
   }
 }
 
 /** Omits the `pod-template-hash` label, which the controller adds. */
-function templateOnly(owner: KubeObject, template: unknown): KubeObject {
+function toTemplateObject(owner: KubeObject, template: unknown): KubeObject {
   return {
     apiVersion: owner.apiVersion,
     kind: owner.kind,

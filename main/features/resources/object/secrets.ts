@@ -1,7 +1,7 @@
 import { createHmac, randomBytes } from 'node:crypto'
 import { isMapping, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
 
-const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
+const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /**
  * Random for each process, so that fingerprints can be compared within a session but reveal nothing about the
@@ -23,10 +23,10 @@ export function maskSecret(object: KubeObject): KubeObject {
   if (isMapping(object.stringData))
     masked.stringData = maskValues(object.stringData, value => Buffer.from(value))
   const annotations: unknown = object.metadata?.annotations
-  if (isMapping(annotations) && Object.hasOwn(annotations, lastApplied))
+  if (isMapping(annotations) && Object.hasOwn(annotations, lastAppliedKey))
     masked.metadata = {
       ...object.metadata,
-      annotations: { ...annotations, [lastApplied]: "(hidden: contains the Secret's values)" },
+      annotations: { ...annotations, [lastAppliedKey]: "(hidden: contains the Secret's values)" },
     }
   return masked as unknown as KubeObject
 }

@@ -58,13 +58,13 @@ export class FeedStore {
     // The store has been closed.
     if (this.#entries.get(key) !== entry) return
     entry.timer = this.#options.clock.after(idleTtlMs, () => this.#entries.delete(key))
-    const idle = [...this.#entries].filter(([, other]) => other.feed.listenerCount === 0)
-    let bytes = idle.reduce((sum, [, other]) => sum + other.feed.bytes, 0)
-    let count = idle.length
-    for (const [oldest, other] of idle) {
+    const idleEntries = [...this.#entries].filter(([, other]) => other.feed.listenerCount === 0)
+    let bytes = idleEntries.reduce((sum, [, other]) => sum + other.feed.bytes, 0)
+    let count = idleEntries.length
+    for (const [idleKey, other] of idleEntries) {
       if (count <= maxIdleFeeds && bytes <= maxIdleBytes) return
       other.timer?.cancel()
-      this.#entries.delete(oldest)
+      this.#entries.delete(idleKey)
       bytes -= other.feed.bytes
       count--
     }

@@ -57,7 +57,7 @@ beforeEach(async () => {
   terminals = createTerminals({
     contexts: { get: () => api, list: () => [api] } as never,
     clock: systemClock,
-    onBug: error => {
+    onInternalError: error => {
       throw error
     },
   })
@@ -83,7 +83,7 @@ async function openDebug(): Promise<string> {
 }
 
 const removeLeftover = (id: string) => terminals.handlers['terminals.removeLeftoverPod']({ id }, signal)
-const deletions = () => server.requests.filter(({ method }) => method === 'DELETE').map(({ body }) => body)
+const deleteBodies = () => server.requests.filter(({ method }) => method === 'DELETE').map(({ body }) => body)
 
 it.each([true, false])(
   'tracks and deletes a Pod whose create response was lost (exists: %s)',
@@ -98,7 +98,7 @@ it.each([true, false])(
     expect(openTerminals).toEqual([])
     expect(leftoverPods).toMatchObject([{ node: 'node-1', namespace: 'a', isCertain: false }])
     await removeLeftover(leftoverPods[0]?.id ?? '')
-    expect(deletions()).toEqual(exists ? ['{"preconditions":{"uid":"existing-uid"}}'] : [])
+    expect(deleteBodies()).toEqual(exists ? ['{"preconditions":{"uid":"existing-uid"}}'] : [])
     expect(listTerminals().leftoverPods).toEqual([])
   },
 )
@@ -107,7 +107,8 @@ it('tracks nothing if the create is forbidden', async () => {
   onWrite = () => undefined
   const { handlers } = terminals
   const { id: plan } = await handlers['terminals.planDebug']({ context: session.context, target }, signal)
-  server.handler = (_request, response) => json(response, 403, { kind: 'Status', message: 'forbidden', code: 403 })
+  server.handler = (_request, response) =>
+    json(response, 403, { kind: 'Status', message: 'forbidden', code: 403 })
   await expect(handlers['terminals.openDebug']({ plan, ...size }, signal)).rejects.toMatchObject({
     body: { kind: 'denied' },
   })
@@ -134,5 +135,5 @@ it('reserves a terminal slot while the Pod is being created', async () => {
   await terminals.handlers['terminals.close']({ id }, signal)
   expect(listTerminals().leftoverPods).toMatchObject([{ id, isCertain: true }])
   await removeLeftover(id)
-  expect(deletions()).toEqual(['{"preconditions":{"uid":"created-uid"}}'])
+  expect(deleteBodies()).toEqual(['{"preconditions":{"uid":"created-uid"}}'])
 })

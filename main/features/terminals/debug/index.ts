@@ -56,10 +56,10 @@ export function createDebugHandlers({
     // Reserve a slot first, so that the write never succeeds without a terminal.
     const release = registry.reserve()
     try {
-      const created = parsePod(await sendConfirmed(api, write, purpose))
+      const createdPod = parsePod(await sendConfirmed(api, write, purpose))
       release()
       const liveTerminal = registry.open(createDebugSource(prepared, getWritableApi, clock), size)
-      trackLeftover(prepared, liveTerminal.terminal.id, created?.metadata.uid ?? '')
+      trackLeftover(prepared, liveTerminal.terminal.id, createdPod?.metadata.uid ?? '')
       if (target.kind === 'node') liveTerminal.setLeftover(`Pod ${namespace}/${pod}`)
       return liveTerminal.terminal.id
     } catch (error) {
@@ -77,7 +77,7 @@ export function createDebugHandlers({
       const api = getWritableApi(context, `debug ${description}`)
       const prepared = await planDebug(api, target, Math.random, signal)
       plans.set(prepared.plan.id, prepared)
-      for (const oldest of [...plans.keys()].slice(0, -maxPlans)) plans.delete(oldest)
+      for (const staleId of [...plans.keys()].slice(0, -maxPlans)) plans.delete(staleId)
       return prepared.plan
     },
     'terminals.openDebug': async ({ plan, ...size }) => {

@@ -114,10 +114,10 @@ async function fetchArchive(
   const rules = await wrapLocalErrors(() => detectFileSystemRules(path.dirname(stagingPath)))
   const extractor = new Extractor({ destination: stagingPath, rootName, rules, ...progress })
   const reader = new TarReader(process.output)
-  let entries = 0
+  let entryCount = 0
   try {
     for await (const item of reader.items()) {
-      if (++entries === 1 && isFile && item.type === 'file') progress.onTotal(item.size)
+      if (++entryCount === 1 && isFile && item.type === 'file') progress.onTotal(item.size)
       await extractor.add(item)
     }
   } catch (error) {
@@ -126,7 +126,7 @@ async function fetchArchive(
   }
   const { code } = await process.exit
   const stderr = await readStderr(process)
-  if (!reader.hasEnd || (entries === 0 && code !== 0))
+  if (!reader.hasEndMarker || (entryCount === 0 && code !== 0))
     throw commandError(copy, 'Reading with tar', code, stderr)
   for (const { path: entry, reason } of parseTarErrors(stderr)) progress.onSkipped(entry, reason)
   await wrapLocalErrors(() => extractor.finish())
@@ -151,10 +151,10 @@ async function reportTotalSize(
   try {
     const process = await startCommand(container, command, { signal })
     let sum = 0
-    let rest = ''
+    let partialLine = ''
     for await (const chunk of process.output) {
-      const lines = (rest + Buffer.from(chunk).toString('latin1')).slice(-1_000_000).split('\n')
-      rest = lines.pop() ?? ''
+      const lines = (partialLine + Buffer.from(chunk).toString('latin1')).slice(-1_000_000).split('\n')
+      partialLine = lines.pop() ?? ''
       for (const line of lines) sum += Number(line) || 0
     }
     await process.exit

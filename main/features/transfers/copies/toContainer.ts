@@ -172,7 +172,7 @@ async function moveIntoPlace(stagingDir: string, finalPath: string, copy: CopyRe
 
 /** A lost connection usually recovers quickly or stays down, so retry only briefly. */
 const retryDelaysMs = [0, 300, 1500]
-const timeoutMs = 5000
+const cleanupTimeoutMs = 5000
 
 /**
  * Removes the staging folder of a failed upload.
@@ -187,7 +187,7 @@ async function cleanUpFailedUpload(
     if (delayMs > 0) await setTimeout(delayMs)
     if (container.session.state.get().phase === 'closed') break
     try {
-      const signal = AbortSignal.timeout(timeoutMs)
+      const signal = AbortSignal.timeout(cleanupTimeoutMs)
       // This can fail while the aborted process is still writing.
       const { code } = await runCommand(container, ['rm', '-rf', '--', stagingDir], { signal })
       if (code === 0) return error

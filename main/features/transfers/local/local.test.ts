@@ -27,7 +27,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(home, { recursive: true, force: true }))
 
-const target = (input: string, name = 'app', overwrite = false) =>
+const resolveTarget = (input: string, name = 'app', overwrite = false) =>
   resolveLocalTarget(input, name, {
     overwrite,
     localPaths: {
@@ -50,18 +50,18 @@ it('expands ~ to the home folder', () => {
 
 describe('resolveLocalTarget', () => {
   it('appends the source name to an existing folder', async () => {
-    expect((await target('~/copies')).file).toBe(path.join(home, 'copies/app'))
-    expect((await target('~/copies/')).file).toBe(path.join(home, 'copies/app'))
-    expect((await target('~/copies/new')).file).toBe(path.join(home, 'copies/new'))
+    expect((await resolveTarget('~/copies')).file).toBe(path.join(home, 'copies/app'))
+    expect((await resolveTarget('~/copies/')).file).toBe(path.join(home, 'copies/app'))
+    expect((await resolveTarget('~/copies/new')).file).toBe(path.join(home, 'copies/new'))
   })
 
   it('rejects a missing folder or an existing file', async () => {
-    await expect(target('~/missing/new')).rejects.toThrow('does not exist')
-    await expect(target('~/missing/')).rejects.toThrow('does not exist')
-    await expect(target('~/.kube/config/new')).rejects.toThrow()
+    await expect(resolveTarget('~/missing/new')).rejects.toThrow('does not exist')
+    await expect(resolveTarget('~/missing/')).rejects.toThrow('does not exist')
+    await expect(resolveTarget('~/.kube/config/new')).rejects.toThrow()
     writeFileSync(path.join(home, 'copies/app'), 'x')
-    await expect(target('~/copies')).rejects.toThrow('already exists')
-    expect((await target('~/copies', 'app', true)).file).toBe(path.join(home, 'copies/app'))
+    await expect(resolveTarget('~/copies')).rejects.toThrow('already exists')
+    expect((await resolveTarget('~/copies', 'app', true)).file).toBe(path.join(home, 'copies/app'))
   })
 
   it.each([
@@ -75,7 +75,7 @@ describe('resolveLocalTarget', () => {
   ])('rejects the guarded path %s even with overwrite', async input => {
     symlinkSync(path.join(home, '.kube'), path.join(home, 'kube-link'), 'junction')
     mkdirSync(path.join(home, '.KUBE'), { recursive: true })
-    await expect(target(input, input === '~/.config' ? 'gatehouse' : 'config', true)).rejects.toThrow(
+    await expect(resolveTarget(input, input === '~/.config' ? 'gatehouse' : 'config', true)).rejects.toThrow(
       'contains Gatehouse settings or a kubeconfig',
     )
   })

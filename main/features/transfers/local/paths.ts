@@ -31,14 +31,15 @@ export async function resolveLocalTarget(
   const requested = resolveLocalPath(input, localPaths.home)
   const isFolderDestination = await isFolder(requested)
   if (isFolderDestination && name === '')
-    throw invalid(`“${requested}” is a folder. Add a file or folder name to the end of the path.`)
-  if (!isFolderDestination && /[/\\]$/.test(input)) throw invalid(`The folder “${requested}” does not exist.`)
+    throw pathError(`“${requested}” is a folder. Add a file or folder name to the end of the path.`)
+  if (!isFolderDestination && /[/\\]$/.test(input))
+    throw pathError(`The folder “${requested}” does not exist.`)
   const parent = isFolderDestination ? requested : path.dirname(requested)
   const folder = await resolveWritableFolder(parent)
   const file = path.join(folder, isFolderDestination ? name : path.basename(requested))
   const guard = await createGuard(localPaths.getGuardedPaths())
   const reason = guard.getGuardReason(file)
-  if (reason !== '') throw invalid(`Cannot write to “${file}”. ${reason}`)
+  if (reason !== '') throw pathError(`Cannot write to “${file}”. ${reason}`)
   if (!overwrite && (await getPathKind(file)) !== null) throw alreadyExistsError(file)
   return { file, folder, ...guard }
 }
@@ -53,14 +54,14 @@ async function isFolder(file: string): Promise<boolean> {
 async function resolveWritableFolder(folder: string): Promise<string> {
   try {
     const resolved = await realpath(folder)
-    if (!(await isFolder(resolved))) throw invalid(`“${folder}” is not a folder.`)
+    if (!(await isFolder(resolved))) throw pathError(`“${folder}” is not a folder.`)
     await access(resolved, constants.W_OK | constants.X_OK)
     return resolved
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
-    if (code === 'ENOENT' || code === 'ENOTDIR') throw invalid(`The folder “${folder}” does not exist.`)
+    if (code === 'ENOENT' || code === 'ENOTDIR') throw pathError(`The folder “${folder}” does not exist.`)
     if (code === 'EACCES' || code === 'EPERM' || code === 'EROFS')
-      throw invalid(`The folder “${folder}” is not writable.`, 'denied')
+      throw pathError(`The folder “${folder}” is not writable.`, 'denied')
     throw error
   }
 }
@@ -70,13 +71,13 @@ async function createGuard(
   guarded: readonly string[],
 ): Promise<Pick<LocalTarget, 'getGuardReason' | 'containsGuardedPath'>> {
   const resolved = await Promise.all(guarded.map(file => realpath(file).catch(() => file)))
-  const all = [...new Set([...guarded, ...resolved])]
+  const paths = [...new Set([...guarded, ...resolved])]
   return {
     getGuardReason: file =>
-      all.some(guardedPath => isWithin(file, guardedPath))
+      paths.some(guardedPath => isWithin(file, guardedPath))
         ? 'This location contains Gatehouse settings or a kubeconfig.'
         : '',
-    containsGuardedPath: folder => all.some(guardedPath => isWithin(guardedPath, folder)),
+    containsGuardedPath: folder => paths.some(guardedPath => isWithin(guardedPath, folder)),
   }
 }
 
@@ -86,6 +87,6 @@ function isWithin(file: string, folder: string): boolean {
   return relative !== '..' && !relative.startsWith(`..${path.sep}`) && !path.isAbsolute(relative)
 }
 
-function invalid(message: string, kind: AppErrorBody['kind'] = 'invalid'): AppError {
+function pathError(message: string, kind: AppErrorBody['kind'] = 'invalid'): AppError {
   return new AppError({ kind, message })
 }

@@ -8,21 +8,21 @@ import { maxListedFiles, parseListing } from './listing.ts'
 import { parseTarErrors } from './tarErrors.ts'
 
 let folder: string
-let tools: string
+let binDir: string
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'listing-'))
-  tools = mkdtempSync(path.join(tmpdir(), 'tools-'))
+  binDir = mkdtempSync(path.join(tmpdir(), 'tools-'))
 })
 afterEach(() => {
-  for (const dir of [folder, tools]) rmSync(dir, { recursive: true, force: true })
+  for (const dir of [folder, binDir]) rmSync(dir, { recursive: true, force: true })
 })
 
 /** Runs the script with only the given programs on PATH. */
 function runScript(names: readonly string[]) {
   for (const name of names)
-    symlinkSync(execFileSync('which', [name]).toString().trim(), path.join(tools, name))
+    symlinkSync(execFileSync('which', [name]).toString().trim(), path.join(binDir, name))
   const output = execFileSync('/bin/sh', ['-c', listingScript, 'sh', folder], {
-    env: { PATH: tools },
+    env: { PATH: binDir },
     maxBuffer: 16 * 1024 * 1024,
   })
   return { format: output.toString('latin1').split('\0')[0], ...parseListing(output) }
@@ -63,8 +63,8 @@ describe.skipIf(process.platform !== 'linux')('listingScript', () => {
     for (const name of unusualNames) {
       const expected =
         format === 'test'
-          ? { size: 0, mode: '', modified: null }
-          : { size: 7, mode: '-rw-r-----', modified: 1.7e12 }
+          ? { size: 0, mode: '', modifiedAt: null }
+          : { size: 7, mode: '-rw-r-----', modifiedAt: 1.7e12 }
       expect(byName.get(name)).toEqual({ name, type: 'file', target: '', ...expected })
     }
     expect(byName.get('inner')).toMatchObject({ type: 'folder' })
@@ -88,7 +88,7 @@ it('flags a truncated listing and keeps its complete entries', () => {
   const output = Buffer.from('find\0ff 1 1.5 -rw-r--r-- a\0\0ff 2 2.5 -rw-r--r-- b\0\0')
   expect(parseListing(output)).toMatchObject({
     isComplete: true,
-    files: [{ name: 'a', modified: 1500 }, { name: 'b' }],
+    files: [{ name: 'a', modifiedAt: 1500 }, { name: 'b' }],
   })
   expect(parseListing(output.subarray(0, -4))).toMatchObject({ isComplete: false, files: [{ name: 'a' }] })
 })

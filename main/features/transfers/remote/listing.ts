@@ -39,7 +39,7 @@ function parseFindOutput(fields: readonly string[]): Listing {
       type: typesByLetter[type] ?? 'other',
       size: Number(size),
       mode,
-      modified: Math.round(Number(seconds) * 1000),
+      modifiedAt: Math.round(Number(seconds) * 1000),
       target: decodeUtf8(fields[index + 1] ?? ''),
       ...(type === 'l' && targetType === 'd' ? { isFolderLink: true } : {}),
     })
@@ -61,7 +61,7 @@ function parseStatEntry(entry: string): readonly ContainerFile[] {
       type: type?.[1] ?? 'other',
       size: Number(size),
       mode: (type?.[0] ?? '?') + formatPermissions(mode),
-      modified: Number(seconds) * 1000,
+      modifiedAt: Number(seconds) * 1000,
       target: '',
     },
   ]
@@ -95,8 +95,8 @@ function parseTestEntry(entry: string): readonly ContainerFile[] {
   const match = /^(.) (.+)$/s.exec(entry)
   if (match === null) return []
   const [, type = '', name = ''] = match
-  const unknown = { size: 0, mode: '', modified: null, target: '' }
-  return [{ name: decodeUtf8(name), type: typesByLetter[type] ?? 'other', ...unknown }]
+  const defaults = { size: 0, mode: '', modifiedAt: null, target: '' }
+  return [{ name: decodeUtf8(name), type: typesByLetter[type] ?? 'other', ...defaults }]
 }
 
 /** Format: `d` or `-`, the name, a slash and the target. */

@@ -14,7 +14,12 @@ export interface ProbeResult {
   readonly hasTar: boolean
 }
 
-const kinds: Readonly<Record<string, RemoteKind>> = { d: 'folder', f: 'file', o: 'other', n: 'missing' }
+const kindsByLetter: Readonly<Record<string, RemoteKind>> = {
+  d: 'folder',
+  f: 'file',
+  o: 'other',
+  n: 'missing',
+}
 
 const script = `
 for p; do
@@ -42,8 +47,8 @@ export async function probePaths(
     const lines = output.toString('latin1').split('\n')
     return {
       paths: paths.map((_, index) => {
-        const [kind = '', write] = (lines[index] ?? '').split(' ')
-        return { kind: kinds[kind] ?? 'missing', isWritable: write === 'w' }
+        const [kind = '', writeFlag] = (lines[index] ?? '').split(' ')
+        return { kind: kindsByLetter[kind] ?? 'missing', isWritable: writeFlag === 'w' }
       }),
       hasTar: lines[paths.length] === 'tar',
     }

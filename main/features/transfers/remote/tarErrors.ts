@@ -13,13 +13,14 @@ const patterns = [
   /^(?:tar: )?(?<path>.+?): (?<reason>.+)$/,
 ]
 /** Messages that are not about a specific entry. */
-const noise = /Removing leading|Exiting with failure status|error exit delayed|Error is not recoverable/
+const noisePattern =
+  /Removing leading|Exiting with failure status|error exit delayed|Error is not recoverable/
 
 /** Parses tar's stderr into per-entry errors. */
 export function parseTarErrors(text: string): readonly TarError[] {
   return text
     .split('\n')
-    .filter(line => line.trim() !== '' && !noise.test(line))
+    .filter(line => line.trim() !== '' && !noisePattern.test(line))
     .map(line => {
       const { path = '', reason = line } =
         patterns.map(pattern => pattern.exec(line)?.groups).find(Boolean) ?? {}

@@ -3,7 +3,7 @@ export class UnexpectedEofError extends Error {}
 /** Reads arbitrary byte counts from a stream, buffering at most one chunk. */
 export class ByteSource {
   readonly #chunks: AsyncIterator<Uint8Array>
-  #rest: Buffer = Buffer.alloc(0)
+  #buffered: Buffer = Buffer.alloc(0)
 
   constructor(source: AsyncIterable<Uint8Array>) {
     this.#chunks = source[Symbol.asyncIterator]()
@@ -11,13 +11,13 @@ export class ByteSource {
 
   /** Returns null at the end of the stream. */
   async readUpTo(maxBytes: number): Promise<Buffer | null> {
-    while (this.#rest.length === 0) {
+    while (this.#buffered.length === 0) {
       const { done, value } = await this.#chunks.next()
       if (done === true) return null
-      this.#rest = Buffer.from(value.buffer, value.byteOffset, value.byteLength)
+      this.#buffered = Buffer.from(value.buffer, value.byteOffset, value.byteLength)
     }
-    const chunk = this.#rest.subarray(0, maxBytes)
-    this.#rest = this.#rest.subarray(chunk.length)
+    const chunk = this.#buffered.subarray(0, maxBytes)
+    this.#buffered = this.#buffered.subarray(chunk.length)
     return chunk
   }
 

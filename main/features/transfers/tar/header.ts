@@ -15,8 +15,8 @@ export interface Header {
 /** Returns null if the block is not a valid header. */
 export function readHeader(block: Buffer): Header | null {
   const size = readNumber(block, 'size')
-  const isHeader = readNumber(block, 'checksum') === computeChecksum(block)
-  if (!isHeader || size === null) return null
+  const hasValidChecksum = readNumber(block, 'checksum') === computeChecksum(block)
+  if (!hasValidChecksum || size === null) return null
   const [typeOffset] = fields.type
   const type = String.fromCharCode(block[typeOffset] || 0x30)
   const name = readCString(block, 'name')

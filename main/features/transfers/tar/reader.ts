@@ -38,15 +38,15 @@ interface ExtendedHeaders {
 /** Streams tar entries, buffering at most one header and one chunk. */
 export class TarReader {
   readonly #bytes: ByteSource
-  #hasEnd = false
+  #hasEndMarker = false
 
   constructor(source: AsyncIterable<Uint8Array>) {
     this.#bytes = new ByteSource(source)
   }
 
   /** Whether the end-of-archive marker was read. */
-  get hasEnd(): boolean {
-    return this.#hasEnd
+  get hasEndMarker(): boolean {
+    return this.#hasEndMarker
   }
 
   /** @throws UnexpectedEofError if the source ends in the middle of an entry */
@@ -58,14 +58,14 @@ export class TarReader {
       for (;;) {
         const block = await this.#bytes.readExactly(blockBytes)
         if (block === null) {
-          this.#hasEnd = emptyBlocks >= 2
+          this.#hasEndMarker = emptyBlocks >= 2
           return
         }
         emptyBlocks = isEmptyBlock(block) ? emptyBlocks + 1 : 0
         if (emptyBlocks > 0) {
           // Within corrupt data, zero blocks mark the end only if nothing follows them.
           if (isResyncing) continue
-          this.#hasEnd = true
+          this.#hasEndMarker = true
           await this.#drain()
           return
         }
@@ -139,7 +139,7 @@ function toEntry(
     isSparse(header.type, pax) && 'Sparse files are not supported.',
   ]
   return {
-    type: types[header.type] ?? 'other',
+    type: typesByFlag[header.type] ?? 'other',
     path: path.text,
     target: link.text,
     mode: header.mode & 0o7777,
@@ -150,7 +150,7 @@ function toEntry(
   }
 }
 
-const types: Readonly<Record<string, TarEntry['type']>> = {
+const typesByFlag: Readonly<Record<string, TarEntry['type']>> = {
   '0': 'file',
   '7': 'file',
   '1': 'hardlink',

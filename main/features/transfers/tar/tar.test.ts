@@ -70,7 +70,7 @@ it.skipIf(process.platform === 'win32').each(['gnu', 'pax', 'ustar'])(
           contents.set(item.path.slice(2).normalize(), Buffer.concat(chunks).toString())
         if (item.type === 'symlink') expect(item.target).toBe('somewhere/else')
       }
-      expect(reader.hasEnd).toBe(true)
+      expect(reader.hasEndMarker).toBe(true)
       expect([...contents].sort()).toEqual(
         supportedNames.map(name => [name.normalize(), `content of ${name}`]).sort(),
       )

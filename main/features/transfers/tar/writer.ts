@@ -21,8 +21,8 @@ export function encodeTarHeader(entry: TarHeader): Buffer {
   const path = Buffer.from(entry.type === 'folder' ? `${entry.path}/` : entry.path)
   const target = Buffer.from(entry.target)
   const block = Buffer.alloc(blockBytes)
-  put(block, 'name', path)
-  put(block, 'target', target)
+  putBytes(block, 'name', path)
+  putBytes(block, 'target', target)
   putNumbers(block, entry)
   return Buffer.concat([
     ...encodeLongName('L', path),
@@ -42,12 +42,12 @@ function encodeLongName(type: string, text: Buffer): readonly Buffer[] {
   if (text.length <= fields.name[1]) return []
   const block = Buffer.alloc(blockBytes)
   const size = text.length + 1
-  put(block, 'name', Buffer.from(longLink))
+  putBytes(block, 'name', Buffer.from(longLink))
   putNumbers(block, { mode: 0o644, size, modified: 0 })
   return [finalizeHeader(block, type), text, Buffer.alloc(1 + paddingAfter(size))]
 }
 
-function put(block: Buffer, field: Field, bytes: Buffer): void {
+function putBytes(block: Buffer, field: Field, bytes: Buffer): void {
   const [offset, length] = fields[field]
   bytes.copy(block, offset, 0, length)
 }

@@ -73,11 +73,11 @@ function pax(key: string, value: string): Buffer {
   return extendedHeader('x', Buffer.from(`${length}${rest}`))
 }
 
-const linux: FileSystemRules = { isWindows: false, isCaseInsensitive: false, umask: 0o022 }
+const linuxRules: FileSystemRules = { isWindows: false, isCaseInsensitive: false, umask: 0o022 }
 
 async function unpack(
   entries: readonly EntrySpec[],
-  rules: FileSystemRules = linux,
+  rules: FileSystemRules = linuxRules,
   chunkSize = 1000,
 ): Promise<Map<string, string>> {
   const skipped = new Map<string, string>()
@@ -97,7 +97,7 @@ async function unpack(
   const reader = new TarReader(source)
   for await (const item of reader.items()) await extractor.add(item)
   await extractor.finish()
-  expect(reader.hasEnd).toBe(true)
+  expect(reader.hasEndMarker).toBe(true)
   return skipped
 }
 
@@ -299,7 +299,7 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
 describe('unsafe entries', () => {
   it.each(unsafeCases)('skips %s and extracts the rest', async (_, entries, reason, rules = {}) => {
     // If the malicious entry uses the same name, the valid one is skipped instead.
-    const skipped = await unpack([rootEntry, ...entries, lastEntry], { ...linux, ...rules })
+    const skipped = await unpack([rootEntry, ...entries, lastEntry], { ...linuxRules, ...rules })
     expect([...skipped.values()].join('\n')).toMatch(reason)
     expect(skipped.size).toBeLessThanOrEqual(2)
     expect(readdirSync(folder).sort()).toEqual(['in', 'outside'])
@@ -350,7 +350,7 @@ it('throws on a truncated archive and removes the partial file', async () => {
   const extractor = new Extractor({
     destination,
     rootName: '',
-    rules: linux,
+    rules: linuxRules,
     onBytes: () => undefined,
     onEntry: () => undefined,
     onSkipped: () => undefined,
@@ -365,13 +365,13 @@ it('throws on a truncated archive and removes the partial file', async () => {
     for await (const item of reader.items()) await extractor.add(item)
   })()
   await expect(result).rejects.toThrow()
-  expect(reader.hasEnd).toBe(false)
+  expect(reader.hasEndMarker).toBe(false)
   expect(readdirSync(destination)).toEqual([])
 })
 
 it('writes long runs of zeros as sparse files', async () => {
   const size = 8_000_000
-  await unpack([rootEntry, { path: 'c/sparse', content: `start${'\0'.repeat(size)}` }], linux, 64 * 1024)
+  await unpack([rootEntry, { path: 'c/sparse', content: `start${'\0'.repeat(size)}` }], linuxRules, 64 * 1024)
   const stats = statSync(path.join(destination, 'sparse'))
   expect(stats.size).toBe(size + 5)
   // NTFS allocates the zeros, and APFS may.

@@ -30,7 +30,7 @@ export class Extractor {
   /** Maps case-folded paths to their first spelling, on case-insensitive file systems. */
   readonly #spellings = new Map<string, string>()
   #isRootFile = false
-  #last: { readonly path: string; readonly file: string } | null = null
+  #lastFile: { readonly path: string; readonly file: string } | null = null
 
   constructor(options: ExtractorOptions) {
     this.#options = options
@@ -43,8 +43,8 @@ export class Extractor {
 
   /** @throws on errors that affect the whole archive, such as a full disk or truncation */
   async add(item: TarItem): Promise<void> {
-    const last = this.#last
-    this.#last = null
+    const last = this.#lastFile
+    this.#lastFile = null
     if (item.type === 'corrupt') return await this.#discardLastEntry(last)
     const reason = item.problem || (await this.#extract(item))
     if (reason !== '') this.#options.onSkipped(item.path, reason)
@@ -63,7 +63,7 @@ export class Extractor {
     // Deepest first, because changing a folder's contents updates its mtime.
     for (const [relativePath, attributes] of [...this.#folders].reverse()) {
       if (attributes === null) continue
-      const folder = this.#path(partsOf(relativePath))
+      const folder = this.#resolve(partsOf(relativePath))
       await chmod(folder, (attributes.mode & 0o777 & ~this.#options.rules.umask) | 0o700)
       await utimes(folder, attributes.modified / 1000, attributes.modified / 1000)
     }
@@ -73,7 +73,7 @@ export class Extractor {
   async #discardLastEntry(last: { readonly path: string; readonly file: string } | null): Promise<void> {
     if (last !== null) {
       await rm(last.file, { force: true })
-      if (last.file === this.#path([])) this.#isRootFile = false
+      if (last.file === this.#resolve([])) this.#isRootFile = false
     }
     this.#options.onSkipped(
       last?.path ?? '(unknown entry)',
@@ -98,10 +98,10 @@ export class Extractor {
     if (entry.type === 'folder') return await this.#makeFolder(parts, entry)
     const reason = parts.length === 0 ? '' : await this.#makeFolder(parts.slice(0, -1), null)
     if (reason !== '') return reason
-    const file = this.#path(parts)
+    const file = this.#resolve(parts)
     if (entry.type === 'file') {
       await writeContent(file, entry, this.#options.onBytes)
-      this.#last = { path: entry.path, file }
+      this.#lastFile = { path: entry.path, file }
       if (parts.length === 0) this.#isRootFile = true
     } else if (entry.type === 'hardlink') return await this.#makeHardLink(file, entry.target)
     else this.#track(this.#links, parts, entry.target)
@@ -135,7 +135,7 @@ export class Extractor {
     for (let length = 0; length <= parts.length; length++) {
       const ancestor = parts.slice(0, length)
       if (this.#folders.has(ancestor.join('/'))) continue
-      const isCreated = await mkdir(this.#path(ancestor), { mode: 0o700 }).then(
+      const isCreated = await mkdir(this.#resolve(ancestor), { mode: 0o700 }).then(
         () => true,
         (error: NodeJS.ErrnoException) => {
           if (error.code === 'EEXIST') return false
@@ -155,15 +155,15 @@ export class Extractor {
     if ('error' in parsed)
       return `The hard link points outside the destination, to “${target.slice(0, 200)}”.`
     // This cannot follow a symlink, because none have been created yet.
-    const stats = await lstat(this.#path(parsed.parts)).catch(() => null)
+    const stats = await lstat(this.#resolve(parsed.parts)).catch(() => null)
     if (stats?.isFile() !== true)
       return `The hard link points to “${target.slice(0, 200)}”, which was not copied.`
-    await link(this.#path(parsed.parts), file)
+    await link(this.#resolve(parsed.parts), file)
     return ''
   }
 
   async #makeLink(parts: readonly string[], target: string): Promise<string> {
-    await symlink(target, this.#path(parts))
+    await symlink(target, this.#resolve(parts))
     return ''
   }
 
@@ -172,7 +172,7 @@ export class Extractor {
     map.set(parts.join('/'), value)
   }
 
-  #path(parts: readonly string[]): string {
+  #resolve(parts: readonly string[]): string {
     return path.join(this.#options.destination, ...parts)
   }
 

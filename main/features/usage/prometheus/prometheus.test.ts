@@ -16,7 +16,7 @@ const service = (
   metadata: { namespace: 'monitoring', name, labels },
   spec: { ports, ...overrides },
 })
-const app = (name: string, component?: string) => ({
+const appLabels = (name: string, component?: string) => ({
   'app.kubernetes.io/name': name,
   ...(component === undefined ? {} : { 'app.kubernetes.io/component': component }),
 })
@@ -43,23 +43,23 @@ describe('detectEndpoint', () => {
       'http:kube-prometheus-stack-prometheus:9090',
     ],
     [
-      service('prometheus-k8s', [{ name: 'web', port: 9090 }], app('prometheus', 'prometheus')),
+      service('prometheus-k8s', [{ name: 'web', port: 9090 }], appLabels('prometheus', 'prometheus')),
       'Prometheus',
       'http:prometheus-k8s:9090',
     ],
     [
-      service('my-prometheus-server', [{ name: 'http', port: 80 }], app('prometheus', 'server')),
+      service('my-prometheus-server', [{ name: 'http', port: 80 }], appLabels('prometheus', 'server')),
       'Prometheus',
       'http:my-prometheus-server:80',
     ],
     [
-      service('vmsingle-main', [{ name: 'http', port: 8429 }], app('vmsingle')),
+      service('vmsingle-main', [{ name: 'http', port: 8429 }], appLabels('vmsingle')),
       'VictoriaMetrics',
       'http:vmsingle-main:8429',
     ],
     [service('vmselect-main', [{ name: 'http', port: 8481 }]), 'VictoriaMetrics', 'http:vmselect-main:8481'],
     [
-      service('thanos-query', [{ name: 'http', port: 10902 }], app('thanos', 'query')),
+      service('thanos-query', [{ name: 'http', port: 10902 }], appLabels('thanos', 'query')),
       'Thanos',
       'http:thanos-query:10902',
     ],
@@ -69,7 +69,7 @@ describe('detectEndpoint', () => {
       'https:thanos-querier:9091',
     ],
     [
-      service('mimir-nginx', [{ name: 'http-metrics', port: 80 }], app('mimir', 'nginx')),
+      service('mimir-nginx', [{ name: 'http-metrics', port: 80 }], appLabels('mimir', 'nginx')),
       'Mimir',
       'http:mimir-nginx:80',
     ],
@@ -81,7 +81,7 @@ describe('detectEndpoint', () => {
 
   test.each([
     service('web', [{ name: 'http', port: 80 }]),
-    service('prometheus-adapter', [{ name: 'https', port: 443 }], app('prometheus-adapter')),
+    service('prometheus-adapter', [{ name: 'https', port: 443 }], appLabels('prometheus-adapter')),
     service('prometheus-node-exporter', [{ name: 'metrics', port: 9100 }]),
     service('prometheus', [{ name: 'web', port: 9090 }], {}, { type: 'ExternalName' }),
     service('prometheus', [{ name: 'web', port: 9090, protocol: 'UDP' }]),
@@ -92,7 +92,7 @@ describe('detectEndpoint', () => {
   test('prefers aggregators to single servers', () => {
     const detected = [
       detectEndpoint(service('prometheus-operated', [{ name: 'web', port: 9090 }])),
-      detectEndpoint(service('thanos-query', [{ name: 'http', port: 10902 }], app('thanos', 'query'))),
+      detectEndpoint(service('thanos-query', [{ name: 'http', port: 10902 }], appLabels('thanos', 'query'))),
     ].filter(endpoint => endpoint !== null)
     expect(sortEndpoints(detected).map(({ product }) => product)).toEqual(['Thanos', 'Prometheus'])
   })

@@ -38,9 +38,9 @@ export function buildQueries(ref: ObjectRef, range: HistoryRange): Queries | nul
   if (resource.group === '' && resource.resource === 'nodes') return buildNodeQueries(name, range)
   if (resource.group === '' && resource.resource === 'namespaces')
     return buildContainerQueries([`namespace=${quote(name)}`], '', range)
-  const pods = buildPodMatcher(resource, name)
-  if (pods === null) return null
-  return buildContainerQueries([`namespace=${quote(namespace)}`, pods], 'container', range)
+  const podMatcher = buildPodMatcher(resource, name)
+  if (podMatcher === null) return null
+  return buildContainerQueries([`namespace=${quote(namespace)}`, podMatcher], 'container', range)
 }
 
 function buildContainerQueries(

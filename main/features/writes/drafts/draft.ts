@@ -14,7 +14,7 @@ export interface OpenDraft {
   changedAt: number
   isOnDisk: boolean // False if the draft may contain a Secret, and so is kept only in memory.
   /** Whether the text and metadata files both exist, so that only the changed one needs writing. */
-  isStored: boolean
+  hasFiles: boolean
   /** The live object, while the draft is being observed. */
   watched: WatchedObject | null
   /** The object that a pending rebase merged with, until the rebase is committed. */

@@ -12,7 +12,7 @@ const signal = new AbortController().signal
 /** Minimal dependencies, sufficient for drafts that do not refer to an object. */
 const deps = {
   clock: systemClock,
-  onBug: (error: unknown): void => {
+  onInternalError: (error: unknown): void => {
     throw error
   },
 } as unknown as WritesDependencies
@@ -31,28 +31,28 @@ const idsOf = (drafts: Drafts) => drafts.summaries.get().map(({ id }) => id)
 const idsOnDisk = () => new Set(readdirSync(folder).map(name => name.slice(0, 36)))
 
 it('clears drafts from memory and disk, except those being applied', async () => {
-  const earlier = createDrafts()
-  const restored = await openDraft(earlier, 'a: 1')
-  await earlier.close()
+  const previousSession = createDrafts()
+  const restoredId = await openDraft(previousSession, 'a: 1')
+  await previousSession.close()
   const drafts = createDrafts()
-  const open = await openDraft(drafts, 'a: 2')
-  const secret = await openDraft(drafts, 'kind: Secret')
-  const sent = await openDraft(drafts, 'a: 3')
-  await drafts.markSent(sent, [])
-  expect(idsOnDisk()).toEqual(new Set([restored, open, sent]))
+  const openId = await openDraft(drafts, 'a: 2')
+  const secretId = await openDraft(drafts, 'kind: Secret')
+  const sentId = await openDraft(drafts, 'a: 3')
+  await drafts.markSent(sentId, [])
+  expect(idsOnDisk()).toEqual(new Set([restoredId, openId, sentId]))
   if (process.platform !== 'win32') expect(statSync(folder).mode & 0o077).toBe(0)
   if (process.platform !== 'win32')
     for (const name of readdirSync(folder)) expect(statSync(join(folder, name)).mode & 0o077).toBe(0)
   await drafts.clear()
-  expect(idsOf(drafts)).toEqual([sent])
-  expect(idsOnDisk()).toEqual(new Set([sent]))
-  for (const clearedId of [restored, open, secret])
+  expect(idsOf(drafts)).toEqual([sentId])
+  expect(idsOnDisk()).toEqual(new Set([sentId]))
+  for (const clearedId of [restoredId, openId, secretId])
     await expect(drafts.save(clearedId, 'a: 4')).rejects.toThrow('applied or discarded')
-  const later = createDrafts()
-  await later.ready
-  expect(idsOf(later)).toEqual([sent])
+  const nextSession = createDrafts()
+  await nextSession.ready
+  expect(idsOf(nextSession)).toEqual([sentId])
   // It can be cleared once its run has ended.
-  drafts.markOutcomeUnknown(sent)
+  drafts.markOutcomeUnknown(sentId)
   await drafts.clear()
   expect(readdirSync(folder)).toEqual([])
 })
@@ -69,13 +69,13 @@ it('does not restore a cleared draft through a concurrent save', async () => {
 it('deletes partial files but keeps drafts sent by another process', async () => {
   const drafts = createDrafts()
   await openDraft(drafts, 'a: 1')
-  const other = createDrafts()
-  const sentElsewhere = await openDraft(other, 'a: 2')
-  await other.markSent(sentElsewhere, [])
+  const otherProcess = createDrafts()
+  const otherProcessDraftId = await openDraft(otherProcess, 'a: 2')
+  await otherProcess.markSent(otherProcessDraftId, [])
   writeFileSync(join(folder, `${randomUUID()}.txt`), 'truncated')
   writeFileSync(join(folder, `${randomUUID()}.json.1.tmp`), '{')
   await drafts.clear()
-  expect(idsOnDisk()).toEqual(new Set([sentElsewhere]))
+  expect(idsOnDisk()).toEqual(new Set([otherProcessDraftId]))
 })
 
 it('ignores a missing folder when clearing, but reports disk errors', async () => {
@@ -101,7 +101,7 @@ it('allows sending despite disk errors and saves everything after recovery', asy
   await expect(drafts.save(id, 'a: 2')).rejects.toThrow('Could not save the draft')
   rmSync(folder)
   await drafts.save(id, 'a: 3')
-  const later = createDrafts()
-  await later.ready
-  expect(later.find(id).text).toBe('a: 3')
+  const nextSession = createDrafts()
+  await nextSession.ready
+  expect(nextSession.find(id).text).toBe('a: 3')
 })

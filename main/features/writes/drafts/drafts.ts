@@ -29,7 +29,7 @@ export class Drafts {
   readonly #listeners = new Map<string, Set<() => void>>()
   /** Serializes disk writes per draft. */
   readonly #writeQueues = new Map<string, Promise<unknown>>()
-  readonly #sending = new Set<string>()
+  readonly #sendingIds = new Set<string>()
   readonly #opening = new Map<string, Promise<{ readonly id: string }>>()
   /** Resolves once saved drafts have been restored. */
   readonly ready: Promise<void>
@@ -37,7 +37,7 @@ export class Drafts {
   constructor(deps: WritesDependencies, folder: string) {
     this.#deps = deps
     this.#storage = new DraftStorage(folder)
-    this.ready = this.#restore().catch(error => deps.onBug(error))
+    this.ready = this.#restore().catch(error => deps.onInternalError(error))
   }
 
   /** @throws AppError if the object cannot be read */
@@ -81,9 +81,9 @@ export class Drafts {
     await this.#persist(draft, async () => {
       // An earlier queued save already wrote this version.
       if (draft.savedVersion >= version) return
-      const latest = draft.version
+      const latestVersion = draft.version
       await this.#storage.saveText(id, draft.text)
-      draft.savedVersion = latest
+      draft.savedVersion = latestVersion
     })
     return { version }
   }
@@ -113,14 +113,14 @@ export class Drafts {
 
   async #discard(id: string): Promise<void> {
     if (!this.#drafts.delete(id)) return
-    this.#sending.delete(id)
+    this.#sendingIds.delete(id)
     this.#notify(id)
     await this.#enqueue(id, () => this.#storage.remove(id))
     this.#writeQueues.delete(id)
   }
 
   async updateMetadata(id: string, change: Partial<DraftMetadata>): Promise<void> {
-    if (change.state === 'open') this.#sending.delete(id)
+    if (change.state === 'open') this.#sendingIds.delete(id)
     const draft = this.find(id)
     const { outcome: _outcome, ...metadata } = { ...draft.metadata, ...change }
     draft.metadata = change.outcome === undefined ? metadata : { ...metadata, outcome: change.outcome }
@@ -130,18 +130,18 @@ export class Drafts {
 
   /** Whether this process is applying the draft. */
   isSending(id: string): boolean {
-    return this.#sending.has(id)
+    return this.#sendingIds.has(id)
   }
 
   /** Leaves the draft as `sent`, so that its outcome is determined later from the live object. */
   markOutcomeUnknown(id: string): void {
-    this.#sending.delete(id)
+    this.#sendingIds.delete(id)
     this.#notify(id)
   }
 
   /** Persisted before sending, so that a crash during the write can be detected. */
   async markSent(id: string, pending: readonly PendingRequest[]): Promise<void> {
-    this.#sending.add(id)
+    this.#sendingIds.add(id)
     // A disk error must not prevent applying the draft.
     await this.updateMetadata(id, { state: 'sent', pending }).catch(() => null)
   }
@@ -202,16 +202,22 @@ export class Drafts {
         context,
         message: `${ref.resource.resource} “${ref.name}” not found. The object may have been deleted.`,
       })
-    const opened = object === null ? '' : toEditableYaml(object)
+    const initialText = object === null ? '' : toEditableYaml(object)
     const kind = object?.kind ?? ''
     const metadata: DraftMetadata = {
       ...{ id: randomUUID(), context, ref, kind, source, choices, state: 'open', pending: [] },
       title: title ?? (ref === null ? 'Manifest' : formatObjectName(kind, ref)),
-      opened: opened === '' ? (text ?? '') : opened,
+      opened: initialText === '' ? (text ?? '') : initialText,
       base: object === null ? null : withoutManagedFields(object),
     }
     const changedAt = this.#deps.clock.now()
-    const draft: OpenDraft = { ...initialState, metadata, text: text ?? opened, changedAt, isStored: false }
+    const draft: OpenDraft = {
+      ...initialState,
+      metadata,
+      text: text ?? initialText,
+      changedAt,
+      hasFiles: false,
+    }
     this.#drafts.set(metadata.id, draft)
     draft.isOnDisk = !this.#isSensitive(draft)
     const persisted = this.#persist(draft, () => this.#storage.saveMetadata(metadata))
@@ -224,7 +230,7 @@ export class Drafts {
 
   async #restore(): Promise<void> {
     for (const { text, changedAt, ...metadata } of await this.#storage.readAll()) {
-      this.#drafts.set(metadata.id, { ...initialState, metadata, text, changedAt, isStored: true })
+      this.#drafts.set(metadata.id, { ...initialState, metadata, text, changedAt, hasFiles: true })
     }
     this.#publishSummaries()
   }
@@ -237,15 +243,15 @@ export class Drafts {
       const wasOnDisk = draft.isOnDisk
       draft.isOnDisk = !this.#isSensitive(draft)
       if (wasOnDisk !== draft.isOnDisk) this.#notify(id)
-      const { isStored } = draft
-      draft.isStored = false
+      const { hasFiles } = draft
+      draft.hasFiles = false
       if (!draft.isOnDisk || !this.#drafts.has(id)) return this.#storage.remove(id)
-      if (isStored) await write()
+      if (hasFiles) await write()
       else {
         await this.#storage.saveText(id, draft.text)
         await this.#storage.saveMetadata(draft.metadata)
       }
-      draft.isStored = true
+      draft.hasFiles = true
     })
   }
 

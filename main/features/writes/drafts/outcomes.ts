@@ -36,7 +36,7 @@ function pickIdentity({ apiVersion, kind, metadata }: KubeObject): KubeObject {
 export async function settleDraft(
   drafts: Drafts,
   run: LiveRun,
-  onBug: (error: unknown) => void,
+  onInternalError: (error: unknown) => void,
 ): Promise<void> {
   const { draft, draftText } = run.plan
   if (draft === null || !drafts.summaries.get().some(({ id }) => id === draft)) return
@@ -47,7 +47,7 @@ export async function settleDraft(
     else if (counts.unknown > 0) drafts.markOutcomeUnknown(draft)
     else await drafts.updateMetadata(draft, { state: 'open', pending: [], ...describeOutcome(run) })
   } catch (error) {
-    onBug(error)
+    onInternalError(error)
   }
 }
 
@@ -74,16 +74,16 @@ export async function resolvePendingOutcomes(drafts: Drafts, deps: WritesDepende
     checkingIds.add(id)
     try {
       const api = deps.contexts.get(context)
-      const texts: string[] = []
+      const outcomes: string[] = []
       for (const { request, before, marks: fieldDigests = [] } of drafts.find(id).metadata.pending) {
         const live = canVerifyOutcome(request) ? await readLive(api, request) : undefined
         const text =
           live === undefined
             ? 'Gatehouse cannot determine whether the change was applied.'
             : inferOutcome(request, before, live, fieldDigests).text
-        texts.push(drafts.find(id).metadata.pending.length === 1 ? text : `${request.title}: ${text}`)
+        outcomes.push(drafts.find(id).metadata.pending.length === 1 ? text : `${request.title}: ${text}`)
       }
-      await drafts.updateMetadata(id, { outcome: texts.join('\n') })
+      await drafts.updateMetadata(id, { outcome: outcomes.join('\n') })
     } catch {
       // The context is closed or unreachable. The next subscription retries.
     } finally {

@@ -61,13 +61,13 @@ export async function rebase(
     incoming: merged.theirChanges.map(({ path, kind }) => {
       const [manager = 'another client'] = managersAt(path)
       const field = formatPath(path)
-      return { field, text: `${manager} ${verbs[kind]} ${field}` }
+      return { field, text: `${manager} ${changeVerbs[kind]} ${field}` }
     }),
     resourceVersion: live.metadata.resourceVersion ?? '',
   }
 }
 
-const verbs = { added: 'added', removed: 'removed', changed: 'changed', moved: 'reordered' } as const
+const changeVerbs = { added: 'added', removed: 'removed', changed: 'changed', moved: 'reordered' } as const
 
 /**
  * Makes the merged object the draft's new base.

@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { type KubeObject, type ObjectRef, withoutManagedFields } from '#shared/kube/index.ts'
 import { isSecretRequest } from '../plan/display.ts'
-import { isObject } from '../plan/dryRun.ts'
+import { isKubeObject } from '../plan/dryRun.ts'
 import { parseRequestPath } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import type { PlannedRequest, WritesDependencies } from '../types.ts'
@@ -54,7 +54,7 @@ function toUndoData(
   { method }: PlannedRequest,
   { response, before }: { readonly response: unknown; readonly before: KubeObject | null },
 ): UndoData {
-  const after = method !== 'DELETE' && isObject(response) ? response : null
+  const after = method !== 'DELETE' && isKubeObject(response) ? response : null
   return {
     object: before && withoutManagedFields(before),
     managedFields: before?.metadata.managedFields,

@@ -22,19 +22,19 @@ const entry = (title: string, context = 'c'): Omit<StoredEntry, 'id'> => ({
   ...{ at: 1, context, contextName: context, ref: null, kind: 'Pod', title, method: 'POST', path: '/p' },
   ...{ outcome: 'done', message: '', fields: ['spec.replicas'], canUndo: false },
 })
-const fail = (error: unknown): void => {
+const rethrow = (error: unknown): void => {
   throw error
 }
 const query = { search: '', context: '', from: 0, count: 10 }
 
 it('searches by text and context, newest first, including after a restart', async () => {
-  const history = new WriteHistory(folder, fail)
+  const history = new WriteHistory(folder, rethrow)
   for (const name of ['one', 'two', 'three']) history.add(entry(`scale Deployment ${name}`))
   history.add(entry('delete Pod x', 'other'))
-  for (const instance of [history, new WriteHistory(folder, fail)]) {
-    const all = await instance.search(query)
-    expect(all.entries.map(({ title }) => title)[0]).toBe('delete Pod x')
-    expect(all.total).toBe(4)
+  for (const instance of [history, new WriteHistory(folder, rethrow)]) {
+    const result = await instance.search(query)
+    expect(result.entries.map(({ title }) => title)[0]).toBe('delete Pod x')
+    expect(result.total).toBe(4)
     expect((await instance.search({ ...query, search: 'REPLICAS two' })).entries).toHaveLength(1)
     expect((await instance.search({ ...query, context: 'other' })).total).toBe(1)
     expect((await instance.search({ ...query, from: 1, count: 1 })).entries[0]?.title).toBe(
@@ -44,25 +44,25 @@ it('searches by text and context, newest first, including after a restart', asyn
 })
 
 it('skips a truncated line and keeps the file private', async () => {
-  const history = new WriteHistory(folder, fail)
+  const history = new WriteHistory(folder, rethrow)
   const id = history.add(entry('a'))
   const file = join(folder, 'journal.jsonl')
   appendFileSync(file, '{"id":"truncated')
-  const reopened = new WriteHistory(folder, fail)
+  const reopened = new WriteHistory(folder, rethrow)
   expect((await reopened.find(id)).title).toBe('a')
   expect((await reopened.search(query)).total).toBe(1)
   reopened.add(entry('b'))
-  expect((await new WriteHistory(folder, fail).search(query)).total).toBe(2)
+  expect((await new WriteHistory(folder, rethrow).search(query)).total).toBe(2)
   if (process.platform !== 'win32') expect(statSync(file).mode & 0o077).toBe(0)
   expect(readFileSync(file, 'utf8')).toContain('"title":"a"')
 })
 
 it('clears memory and both files, then accepts new entries', async () => {
-  const earlier = new WriteHistory(folder, fail)
-  const old = earlier.add(entry('entry from a previous session'))
+  const previousHistory = new WriteHistory(folder, rethrow)
+  const oldId = previousHistory.add(entry('entry from a previous session'))
   const file = join(folder, 'journal.jsonl')
-  writeFileSync(`${file}.1`, readFileSync(file, 'utf8').replace(old, 'rotated-id'))
-  const history = new WriteHistory(folder, fail)
+  writeFileSync(`${file}.1`, readFileSync(file, 'utf8').replace(oldId, 'rotated-id'))
+  const history = new WriteHistory(folder, rethrow)
   const id = history.add(entry('entry from this session'))
   expect((await history.search(query)).total).toBe(3)
   const version = history.version.get()
@@ -70,10 +70,10 @@ it('clears memory and both files, then accepts new entries', async () => {
   expect(history.version.get()).toBeGreaterThan(version)
   expect([existsSync(file), existsSync(`${file}.1`)]).toEqual([false, false])
   expect((await history.search(query)).total).toBe(0)
-  for (const clearedId of [id, old, 'rotated-id'])
+  for (const clearedId of [id, oldId, 'rotated-id'])
     await expect(history.find(clearedId)).rejects.toThrow('no longer in the change history')
   history.add(entry('new entry'))
-  for (const instance of [history, new WriteHistory(folder, fail)])
+  for (const instance of [history, new WriteHistory(folder, rethrow)])
     expect((await instance.search(query)).total).toBe(1)
   if (process.platform !== 'win32') expect(statSync(file).mode & 0o077).toBe(0)
 })

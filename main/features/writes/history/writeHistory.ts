@@ -46,12 +46,12 @@ export class WriteHistory {
   readonly #onBug: (error: unknown) => void
   /** Entries on disk, loaded on first use. */
   #persisted: Promise<readonly StoredEntry[]> | null = null
-  readonly #added = new Map<string, StoredEntry>()
+  readonly #newEntries = new Map<string, StoredEntry>()
   #hasAppended = false
 
-  constructor(folder: string, onBug: (error: unknown) => void) {
+  constructor(folder: string, onInternalError: (error: unknown) => void) {
     this.#folder = folder
-    this.#onBug = onBug
+    this.#onBug = onInternalError
   }
 
   /** @param id pass an existing entry's ID to replace it */
@@ -65,7 +65,7 @@ export class WriteHistory {
       // The cluster write has already happened, so a logging error must not make it appear to fail.
       this.#onBug(error)
     }
-    this.#added.set(id, stored)
+    this.#newEntries.set(id, stored)
     this.version.set(this.version.get() + 1)
     return stored.id
   }
@@ -78,7 +78,7 @@ export class WriteHistory {
     readonly count: number
   }): Promise<{ readonly entries: readonly WriteHistoryEntry[]; readonly total: number }> {
     const terms = splitFilterTerms(query.search)
-    const matches = (await this.#all()).filter(entry => {
+    const matches = (await this.#loadAll()).filter(entry => {
       if (query.context !== '' && entry.context !== query.context) return false
       const text = toSearchText(entry)
       return terms.every(term => text.includes(term))
@@ -92,7 +92,7 @@ export class WriteHistory {
 
   /** @throws AppError `gone` */
   async find(id: string): Promise<StoredEntry> {
-    const match = this.#added.get(id) ?? (await this.#all()).find(entry => entry.id === id)
+    const match = this.#newEntries.get(id) ?? (await this.#loadAll()).find(entry => entry.id === id)
     if (match !== undefined) return match
     throw appError('gone', 'This entry is no longer in the change history.')
   }
@@ -109,17 +109,17 @@ export class WriteHistory {
   clear(): void {
     try {
       for (const file of [`${this.file}.1`, this.file]) rmSync(file, { force: true })
-      this.#added.clear()
+      this.#newEntries.clear()
     } finally {
       this.#persisted = null
       this.version.set(this.version.get() + 1)
     }
   }
 
-  async #all(): Promise<readonly StoredEntry[]> {
+  async #loadAll(): Promise<readonly StoredEntry[]> {
     this.#persisted ??= this.#read()
     const persisted = (await this.#persisted).map(entry => [entry.id, entry] as const)
-    return [...new Map([...persisted, ...this.#added]).values()].sort((a, b) => a.at - b.at)
+    return [...new Map([...persisted, ...this.#newEntries]).values()].sort((a, b) => a.at - b.at)
   }
 
   async #read(): Promise<readonly StoredEntry[]> {
@@ -136,7 +136,7 @@ export class WriteHistory {
       renameSync(this.file, `${this.file}.1`)
       // Rotation overwrote the oldest entries, so drop the cache.
       this.#persisted = null
-      for (const [id, { isSecret }] of this.#added) if (isSecret !== true) this.#added.delete(id)
+      for (const [id, { isSecret }] of this.#newEntries) if (isSecret !== true) this.#newEntries.delete(id)
     }
     // Start with a newline, in case a crash truncated the last line.
     appendFileSync(this.file, this.#hasAppended ? line : `\n${line}`, { mode: 0o600 })

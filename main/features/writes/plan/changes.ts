@@ -68,7 +68,7 @@ function splitAddition(change: Change, options: AttributionOptions): readonly Ch
 type Child = readonly [path: FieldPath, value: unknown, index: number | null]
 
 function getChildren(value: unknown, path: FieldPath, shape: Shape): readonly Child[] {
-  if (isMapping(value)) return Object.entries(value).map(([name, inner]) => [[...path, name], inner, null])
+  if (isMapping(value)) return Object.entries(value).map(([name, child]) => [[...path, name], child, null])
   const keys = getListKeys(path, shape)
   if (!Array.isArray(value) || keys === null) return []
   const items = value.map((item: unknown, index): Child | null => {
@@ -85,7 +85,7 @@ function getListKeys(path: FieldPath, shape: Shape) {
 
 function shapeAt(path: FieldPath, shape: Shape): Shape {
   return path.reduce<Shape>(
-    (inner, element) => (typeof element === 'string' ? inner.field(element) : inner.item()),
+    (parent, element) => (typeof element === 'string' ? parent.field(element) : parent.item()),
     shape,
   )
 }
@@ -112,7 +112,7 @@ function findCause(
   const formatActor = (actor: string): string => (isChangedByUser ? `you, then ${actor}` : actor)
   if (names.length > 0) return { by: 'admission', text: formatActor(names.join(', then ')) }
   // Attribute the change to the user if the result is the requested value plus server defaults.
-  if (change.kind === 'removed' ? requested === undefined : isContained(change.after, requested))
+  if (change.kind === 'removed' ? requested === undefined : containsAll(change.after, requested))
     return userCause
   if (requested !== undefined) return { by: 'unknown', text: formatActor('API server') }
   const otherManagers = getOwners(change.path).filter(owner => owner !== manager)
@@ -163,14 +163,14 @@ export function isSame(a: unknown, b: unknown): boolean {
 }
 
 /** Whether `value` contains everything in `requested`. It may also have server-added fields. */
-export function isContained(value: unknown, requested: unknown): boolean {
+export function containsAll(value: unknown, requested: unknown): boolean {
   if (isMapping(value) && isMapping(requested))
     return Object.entries(requested).every(
-      ([name, inner]) => inner === null || isContained(value[name], inner),
+      ([name, inner]) => inner === null || containsAll(value[name], inner),
     )
   if (Array.isArray(value) && Array.isArray(requested))
     return (
-      value.length === requested.length && requested.every((item, index) => isContained(value[index], item))
+      value.length === requested.length && requested.every((item, index) => containsAll(value[index], item))
     )
   return isSame(value, requested)
 }

@@ -10,12 +10,12 @@ export function groupEffects(
   steps: readonly PlannedStep[],
   effectsOf: (step: PlannedStep) => readonly Effect[],
 ): readonly Consequence[] {
-  const all = steps.flatMap(planned => {
+  const effects = steps.flatMap(planned => {
     const { kind, ref, problem, isUnchanged, isOwnershipOnly } = planned.step
     if (ref === null || problem !== undefined || isUnchanged || isOwnershipOnly) return []
     return effectsOf(planned).map(effect => ({ ...effect, target: { kind, ref } }))
   })
-  return [...Map.groupBy(all, ({ text }) => text)].map(([text, group]) => ({
+  return [...Map.groupBy(effects, ({ text }) => text)].map(([text, group]) => ({
     severity: group[0]?.severity ?? 'info',
     text,
     refs: group.slice(0, maxRefs).map(({ target }) => target),

@@ -36,7 +36,7 @@ export async function sendDryRun(
     signal,
   })
   const value = await response.json(parseExact)
-  return { result: isDeletion || !isObject(value) ? null : value, warnings: response.warnings }
+  return { result: isDeletion || !isKubeObject(value) ? null : value, warnings: response.warnings }
 }
 
 /** Whether a webhook rejected a request for being a dry run. The API server reports this only in the message. */
@@ -51,7 +51,7 @@ function parseDeleteOptions(body: string | Uint8Array | undefined): Readonly<Rec
   return isMapping(value) ? value : {}
 }
 
-export function isObject(value: unknown): value is KubeObject {
+export function isKubeObject(value: unknown): value is KubeObject {
   return isMapping(value) && value.kind !== 'Status' && isMapping(value.metadata)
 }
 
@@ -81,5 +81,5 @@ export async function readLive(
     return api.get(ref, signal).catch(ignoreErrors('gone'))
   // A Scale is a separate kind, so read it from the subresource.
   const scale = await getJson(api, path, 'get the scale subresource', signal).catch(ignoreErrors('gone'))
-  return isObject(scale) ? scale : null
+  return isKubeObject(scale) ? scale : null
 }

@@ -76,9 +76,9 @@ export function withoutValue(value: unknown, path: FieldPath): unknown {
   if (element === undefined) return undefined
   if (typeof element === 'string') {
     if (!isMapping(value) || !Object.hasOwn(value, element)) return value
-    const { [element]: inner, ...others } = value
-    const remaining = withoutValue(inner, rest)
-    return remaining === undefined || isEmptied(remaining, inner)
+    const { [element]: child, ...others } = value
+    const remaining = withoutValue(child, rest)
+    return remaining === undefined || becameEmpty(remaining, child)
       ? others
       : { ...value, [element]: remaining }
   }
@@ -87,12 +87,12 @@ export function withoutValue(value: unknown, path: FieldPath): unknown {
   const index = indexOf(list, element)
   if (index < 0) return value
   const remaining = withoutValue(list[index], rest)
-  return remaining === undefined || isEmptied(remaining, list[index])
+  return remaining === undefined || becameEmpty(remaining, list[index])
     ? list.toSpliced(index, 1)
     : list.with(index, remaining)
 }
 
-function isEmptied(remaining: unknown, before: unknown): boolean {
+function becameEmpty(remaining: unknown, before: unknown): boolean {
   if (remaining === before) return false
   if (Array.isArray(remaining)) return remaining.length === 0
   return isMapping(remaining) && Object.keys(remaining).length === 0
@@ -133,9 +133,9 @@ const itemPattern = /^\[((?:[^"\]]|"(?:[^"\\]|\\.)*")*)\]/
 const pairPattern = /([^=,]*)=("(?:[^"\\]|\\.)*"|[^,]*)(?:,|$)/g
 
 function parseItem(text: string): { readonly element: PathElement; readonly length: number } {
-  const [match = text, inside = ''] = itemPattern.exec(text) ?? []
-  if (/^\d+$/.test(inside)) return { element: Number(inside), length: match.length }
-  const pairs = [...inside.matchAll(pairPattern)].map(
+  const [match = text, body = ''] = itemPattern.exec(text) ?? []
+  if (/^\d+$/.test(body)) return { element: Number(body), length: match.length }
+  const pairs = [...body.matchAll(pairPattern)].map(
     ([, field = '', value = '']) => [field, parseScalar(value)] as const,
   )
   const [first] = pairs

@@ -2,11 +2,11 @@ import { compare, listChanges } from '#shared/diff/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { PlanStep } from '#shared/ipc/index.ts'
 import { type FieldPath, formatPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
-import { isContained } from './changes.ts'
+import { containsAll } from './changes.ts'
 import { formatValue } from './display.ts'
 import { parseServerPath, valueAt } from './fields.ts'
 
-type ImmutableChanges = PlanStep['immutable']
+type ImmutableChanges = PlanStep['immutableChanges']
 
 /** Keyed by group and kind. Source: Kubernetes 1.36, update validation in pkg/apis/<group>/validation. */
 const immutableFields: Readonly<Record<string, readonly string[]>> = {
@@ -68,7 +68,7 @@ export function findImmutableChanges(live: KubeObject | null, desired: unknown):
     .filter(path => {
       const before = valueAt(live, path)
       const after = valueAt(desired, path)
-      return before !== undefined && before !== '' && after !== undefined && !isContained(before, after)
+      return before !== undefined && before !== '' && after !== undefined && !containsAll(before, after)
     })
     .flatMap(path => (path.at(-1) === 'template' ? findChangedPaths(path, live, desired) : [path]))
     .map(path => toEntry(path, live, desired))

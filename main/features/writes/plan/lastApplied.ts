@@ -43,7 +43,7 @@ export function withoutOldSecretValues(
   if (JSON.stringify(live?.data) === JSON.stringify(result.data)) return request
   const annotation = JSON.stringify(withCurrentValues(manifest, textsAt(result, 'data') ?? {}))
   if (annotation === JSON.stringify(manifest)) return request
-  const extend = (text: string): string => {
+  const addAnnotation = (text: string): string => {
     const value = tryParseExact(text)
     return serializeApplyBody(
       contentType === jsonPatchType && Array.isArray(value)
@@ -58,11 +58,11 @@ export function withoutOldSecretValues(
       forcedFields: [...(request.forcedFields ?? []), formatPath(lastAppliedPath)],
       query: { ...request.query, force: true },
     }),
-    body: extend(body),
+    body: addAnnotation(body),
     refreshBody: current => {
       if (!isSame(valueAt(current, lastAppliedPath), valueAt(live, lastAppliedPath)))
         throw concurrentChangeError([lastAppliedPath])
-      return extend(refreshBody?.(current) ?? body)
+      return addAnnotation(refreshBody?.(current) ?? body)
     },
   }
 }
@@ -74,9 +74,9 @@ function isObjectOrArray(body: string): boolean {
 
 function withCurrentValues(manifest: object, data: Readonly<Record<string, string>>): object {
   const getCurrentValues = (field: string, encoding: 'base64' | 'utf8'): object | undefined => {
-    const old = textsAt(manifest, field)
-    if (old === null) return undefined
-    const keys = Object.keys(old).filter(key => Object.hasOwn(data, key))
+    const oldValues = textsAt(manifest, field)
+    if (oldValues === null) return undefined
+    const keys = Object.keys(oldValues).filter(key => Object.hasOwn(data, key))
     return Object.fromEntries(
       keys.map(key => [key, Buffer.from(data[key] ?? '', 'base64').toString(encoding)]),
     )

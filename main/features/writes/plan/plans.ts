@@ -152,7 +152,7 @@ export class Plans {
   #store(plan: StoredPlan): void {
     this.#evictExpired()
     this.#cache.set(plan.plan.id, { plan, createdAt: this.#deps.clock.elapsed() })
-    for (const oldest of [...this.#cache.keys()].slice(0, -maxPlans)) this.#cache.delete(oldest)
+    for (const staleId of [...this.#cache.keys()].slice(0, -maxPlans)) this.#cache.delete(staleId)
   }
 
   #evictExpired(): void {
@@ -185,7 +185,8 @@ function deferDependentError(planned: PlannedStep, steps: readonly PlannedStep[]
       return hasEffect && (kind === 'CustomResourceDefinition' || problem?.status === 403)
     })
   if (problem === undefined || prerequisite === undefined) return planned
-  if (request.problem !== undefined || step.conflicts.length + step.immutable.length > 0) return planned
+  if (request.problem !== undefined || step.conflicts.length + step.immutableChanges.length > 0)
+    return planned
   const warning = `This request depends on “${prerequisite.title}”, which will be applied first. The dry run fails until that change is applied: ${problem.message}`
   return { ...planned, step: { ...step, isPreviewed: false, warnings: [...step.warnings, warning] } }
 }

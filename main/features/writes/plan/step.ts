@@ -1,12 +1,6 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { applyJsonPatch } from '#shared/apiserver/patch/jsonPatch.ts'
-import {
-  applyChanges,
-  type Change,
-  compare,
-  listChanges,
-  type Shape,
-} from '#shared/diff/index.ts'
+import { applyChanges, type Change, compare, listChanges, type Shape } from '#shared/diff/index.ts'
 import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
 import type { FieldConflict, PlanStep } from '#shared/ipc/index.ts'
 import { formatPath, isMapping, type Json, type KubeObject, tryParseExact } from '#shared/kube/index.ts'
@@ -86,7 +80,7 @@ export async function planStep(
   // Trust a successful dry run. Some fields are mutable in certain states, like a suspended Job's template.
   const isUpdate = request.method === 'PUT' || request.method === 'PATCH'
   const predictedImmutable = isUpdate && result === null ? findImmutableChanges(live, intent) : []
-  const immutable = [
+  const immutableChanges = [
     ...predictedImmutable,
     ...reportedImmutable.filter(
       ({ field }) => !predictedImmutable.some(item => item.field.startsWith(field)),
@@ -104,10 +98,10 @@ export async function planStep(
       method: methodOf(request),
       path: formatPathWithQuery(finalRequest),
       body: formatBody(request, deps),
-      ...{ live, result, changes, immutable },
+      ...{ live, result, changes, immutableChanges },
       conflicts,
       warnings: [...(request.warnings ?? []), ...outcome.warnings],
-      ...(problem === undefined ? {} : { problem: summarizeError(problem, conflicts, immutable) }),
+      ...(problem === undefined ? {} : { problem: summarizeError(problem, conflicts, immutableChanges) }),
       ...(position === undefined ? {} : { position }),
       isPreviewed: outcome.isPreviewed,
       isDryRunRejected: outcome.isDryRunRejected === true,
@@ -321,8 +315,8 @@ function toAdmissionInput(live: KubeObject, result: KubeObject, intent: unknown,
 function getIntent(request: PlannedRequest, live: KubeObject | null): unknown {
   const { body, contentType, intent } = request
   if (contentType === 'application/json-patch+json' && live !== null && typeof body === 'string') {
-    const steps = tryParseExact(body)
-    const patched = Array.isArray(steps) ? applyJsonPatch(live as unknown as Json, steps) : null
+    const operations = tryParseExact(body)
+    const patched = Array.isArray(operations) ? applyJsonPatch(live as unknown as Json, operations) : null
     if (patched?.type === 'patched') return patched.document
   }
   return intent ?? parseRequestBody(request)
@@ -401,7 +395,7 @@ async function locateError(
 function summarizeError(
   problem: AppErrorBody,
   conflicts: readonly FieldConflict[],
-  immutable: PlanStep['immutable'],
+  immutable: PlanStep['immutableChanges'],
 ): AppErrorBody {
   if (conflicts.length > 0 && problem.status === 409) {
     const managers = [...new Set(conflicts.flatMap(item => item.managers))].join(', ')

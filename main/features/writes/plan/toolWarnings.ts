@@ -7,7 +7,7 @@ import type { PlannedStep } from './step.ts'
 
 /** Commands that fail on a field conflict, by field manager. Argo CD and Flux force their applies. */
 const applyCommands = { helm: 'helm upgrade', [kubectlManager]: 'kubectl apply --server-side' }
-const maxFields = 3
+const maxListedFields = 3
 
 /** Returns warnings about how a write affects the next kubectl, Helm, Argo CD or Flux run. */
 export function getToolWarnings(planned: PlannedStep): readonly string[] {
@@ -34,11 +34,11 @@ function getOwnerWarnings(
   conflicts: readonly string[],
 ): readonly string[] {
   const owner = name === '' ? tool : `${tool} ${kind} ${name}`
-  const run = { Helm: 'helm upgrade', 'Argo CD': 'sync', Flux: 'reconciliation' }[tool]
-  if (isDeletion) return [`Managed by ${owner}. The next ${run} may recreate the object.`]
+  const nextRun = { Helm: 'helm upgrade', 'Argo CD': 'sync', Flux: 'reconciliation' }[tool]
+  if (isDeletion) return [`Managed by ${owner}. The next ${nextRun} may recreate the object.`]
   if (tool === 'Helm' && conflicts.length > 0)
     return conflicts.map(conflict => `Managed by ${owner}. ${conflict}`)
-  return [`Managed by ${owner}. The next ${run} may revert this change.`, ...conflicts]
+  return [`Managed by ${owner}. The next ${nextRun} may revert this change.`, ...conflicts]
 }
 
 function getConflictWarnings(
@@ -48,17 +48,17 @@ function getConflictWarnings(
   const writer = String(request.query?.fieldManager)
   const commands = Object.entries(applyCommands).filter(([manager]) => manager !== writer)
   return commands.flatMap(([manager, command]) => {
-    const applied = getAppliedFields(object, manager)
-    if (applied.length === 0) return []
+    const appliedFields = getAppliedFields(object, manager)
+    if (appliedFields.length === 0) return []
     const managersAfter = createManagerLookup(result ?? object)
     const willChangeOwner = (path: FieldPath): boolean => {
       if (parent !== null) return formatPath(path) === 'spec.replicas'
       if (result === null) return step.conflicts.some(({ field }) => field === formatPath(path))
       return managersAfter(path).includes(writer)
     }
-    const fields = applied.filter(willChangeOwner).map(formatPath)
+    const fields = appliedFields.filter(willChangeOwner).map(formatPath)
     if (fields.length === 0) return []
-    const more = fields.length > maxFields ? ` and ${fields.length - maxFields} more` : ''
-    return `The next ${command} will fail with a conflict if it sets a different value for ${fields.slice(0, maxFields).join(', ')}${more}. Make the same change in the source chart or manifest, or run that command with --force-conflicts.`
+    const more = fields.length > maxListedFields ? ` and ${fields.length - maxListedFields} more` : ''
+    return `The next ${command} will fail with a conflict if it sets a different value for ${fields.slice(0, maxListedFields).join(', ')}${more}. Make the same change in the source chart or manifest, or run that command with --force-conflicts.`
   })
 }

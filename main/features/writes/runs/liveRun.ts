@@ -12,7 +12,7 @@ export interface RunDependencies {
   /** Sends a step and records it in the history. `entry` is the history entry's ID, if it can be undone. */
   readonly send: (step: PlannedStep, signal: AbortSignal) => Promise<SendResult & { readonly entry?: string }>
   readonly execute: Executor
-  readonly onBug: (error: unknown) => void
+  readonly onInternalError: (error: unknown) => void
   /** Called each time the run ends, including after a resume. */
   readonly onEnd: (run: LiveRun) => void
 }
@@ -70,7 +70,7 @@ export class LiveRun {
         'RunWentOn',
       )
     for (const step of getRetryableSteps(expected))
-      this.#set(step.index, { ...step, phase: 'skipped', note: 'Retried in a later change.' })
+      this.#updateStep(step.index, { ...step, phase: 'skipped', note: 'Retried in a later change.' })
     this.#publish({ canResume: false })
   }
 
@@ -78,7 +78,8 @@ export class LiveRun {
   resume(): void {
     if (this.state.get().phase === 'running') return
     this.#abortController = new AbortController()
-    for (const step of this.#steps) if (step.phase === 'held') this.#set(step.index, { phase: 'waiting' })
+    for (const step of this.#steps)
+      if (step.phase === 'held') this.#updateStep(step.index, { phase: 'waiting' })
     const { endedAt: _ended, ...run } = this.state.get()
     this.state.set({ ...run, phase: 'running', ...this.#getProgress(), canResume: false })
     this.#start(this.#getWaitingIndices())
@@ -111,7 +112,7 @@ export class LiveRun {
   async #run(indices: readonly number[], signal: AbortSignal): Promise<void> {
     const handle: RunHandle = {
       send: index => this.#send(index, signal),
-      set: (index, state) => this.#set(index, state),
+      set: (index, state) => this.#updateStep(index, state),
       phase: index => this.#steps[index]?.phase ?? 'skipped',
     }
     try {
@@ -119,7 +120,7 @@ export class LiveRun {
       await (this.plan.input.execute ?? this.#deps.execute)(handle, requests, signal, indices)
     } catch (error) {
       // Cancellation is expected, and an AppError is already recorded on its step.
-      if (!signal.aborted && !isAppError(error)) this.#deps.onBug(error)
+      if (!signal.aborted && !isAppError(error)) this.#deps.onInternalError(error)
     }
     this.#end(signal.aborted)
   }
@@ -141,9 +142,15 @@ export class LiveRun {
     const planned = this.plan.steps[index]
     if (planned === undefined) throw new Error(`step ${index} does not exist`)
     if (signal.aborted) throw appError('cancelled', 'The operation was canceled.')
-    this.#set(index, { phase: 'sending' })
+    this.#updateStep(index, { phase: 'sending' })
     try {
-      const { response, warnings, outcome, entry, receipt = '' } = await this.#deps.send(planned, signal)
+      const {
+        response,
+        warnings,
+        outcome,
+        entry: entryId,
+        receipt = '',
+      } = await this.#deps.send(planned, signal)
       const shouldKeepResponse =
         planned.request.keepResponse === true && JSON.stringify(response).length <= maxResponseLength
       if (shouldKeepResponse) this.#responses.set(index, response)
@@ -153,25 +160,25 @@ export class LiveRun {
             ? receipt
             : ''
           : `The connection was lost before the response arrived. ${outcome.text}`
-      this.#set(index, {
+      this.#updateStep(index, {
         phase: 'done',
         ...(note === '' ? {} : { note }),
         warnings,
         hasResponse: shouldKeepResponse,
-        ...(entry === undefined ? {} : { entry }),
+        ...(entryId === undefined ? {} : { entryId }),
       })
       return { response, warnings }
     } catch (error) {
       if (!isAppError(error)) throw error
       const isUnknown = error instanceof NoResponseError && error.outcome.state === 'unknown'
       if (error.body.kind === 'cancelled' && !(error instanceof NoResponseError))
-        this.#set(index, { phase: 'waiting' })
-      else this.#set(index, { phase: isUnknown ? 'unknown' : 'failed', error: error.body })
+        this.#updateStep(index, { phase: 'waiting' })
+      else this.#updateStep(index, { phase: isUnknown ? 'unknown' : 'failed', error: error.body })
       throw error
     }
   }
 
-  #set(index: number, state: Pick<RunStep, 'phase'> & Partial<RunStep>): void {
+  #updateStep(index: number, state: Pick<RunStep, 'phase'> & Partial<RunStep>): void {
     const step = this.#steps[index]
     if (step === undefined) return
     const { note: _note, error: _error, ...rest } = step

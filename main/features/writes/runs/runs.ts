@@ -42,7 +42,7 @@ export class Runs {
     const { context } = plan.plan
     const run = new LiveRun(plan, selectedSteps, {
       clock: deps.clock,
-      onBug: deps.onBug,
+      onInternalError: deps.onInternalError,
       onEnd: deps.onEnd,
       send: (step, signal) => this.#send(step, signal),
       execute: createOrderedExecutor((request, signal, onWaiting) =>

@@ -149,24 +149,24 @@ async function verifyOutcome(
   if (!canVerifyOutcome(request))
     return { state: 'unknown', text: 'The result of this request cannot be verified.' }
   let unchangedReads = 0
-  let last: Outcome = {
+  let lastOutcome: Outcome = {
     state: 'unknown',
     text: 'The result is unknown because the object could not be read from the API server.',
   }
   for (const delayMs of verifyDelaysMs) {
     await pause(clock, delayMs, signal)
     // After cancellation, return as soon as any outcome is known.
-    if (signal.aborted && last.state !== 'unknown') return last
+    if (signal.aborted && lastOutcome.state !== 'unknown') return lastOutcome
     try {
       const current = await readLive(api, request)
-      last = inferOutcome(request, before, current, getFieldDigests(step))
-      if (last.state === 'done') return { ...last, object: current }
+      lastOutcome = inferOutcome(request, before, current, getFieldDigests(step))
+      if (lastOutcome.state === 'done') return { ...lastOutcome, object: current }
     } catch {
       // The server is still unreachable. Try again after the next delay.
       continue
     }
-    if (last.state !== 'notDone') return last
-    if (++unchangedReads >= requiredUnchangedReads) return last
+    if (lastOutcome.state !== 'notDone') return lastOutcome
+    if (++unchangedReads >= requiredUnchangedReads) return lastOutcome
   }
-  return last
+  return lastOutcome
 }

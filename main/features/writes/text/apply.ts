@@ -139,9 +139,10 @@ function getRetainedFieldWarnings(
 }
 
 function matchesLastApplied(manifest: KubeObject, live: KubeObject): boolean {
-  const last = parseLastApplied(live)
+  const lastApplied = parseLastApplied(live)
   return (
-    last !== null && isDeepStrictEqual(withoutServerFields(last as KubeObject), withoutServerFields(manifest))
+    lastApplied !== null &&
+    isDeepStrictEqual(withoutServerFields(lastApplied as KubeObject), withoutServerFields(manifest))
   )
 }
 

@@ -39,15 +39,15 @@ export async function joinFilesForEditing(
   files: readonly ManifestFile[],
   worker: ManifestWorker,
 ): Promise<string> {
-  const invalid = (reason: string, message: string) => new AppError({ kind: 'invalid', reason, message })
+  const invalidError = (reason: string, message: string) => new AppError({ kind: 'invalid', reason, message })
   if (files.some(({ text }) => text.includes('\u0000')))
-    throw invalid('NoText', 'Cannot edit an archive or binary file. Open archives as snapshots instead.')
+    throw invalidError('NoText', 'Cannot edit an archive or binary file. Open archives as snapshots instead.')
   const [first] = files
   if (files.length === 1 && first !== undefined && first.readError === undefined) return first.text
   const [firstError] = (await parseFiles(files, worker)).flatMap(({ fileErrors, isBroken }) =>
     isBroken ? fileErrors : [],
   )
-  if (firstError !== undefined) throw invalid('UnreadableText', formatFileError(firstError))
+  if (firstError !== undefined) throw invalidError('UnreadableText', formatFileError(firstError))
   return concatFiles(files).text
 }
 
@@ -57,15 +57,15 @@ export async function joinFilesForEditing(
  */
 async function parseFiles(files: readonly ManifestFile[], worker: ManifestWorker) {
   const parsed = []
-  let nodes = 0
+  let totalNodes = 0
   for (const { file, text, readError } of files) {
     const { problems, objects, values, nodeCount } = await worker.run({ type: 'read', text, isPatch: false })
     const errors =
       readError === undefined
         ? problems.filter(({ severity }) => severity === 'error')
         : [{ line: 1, column: 1, message: readError }]
-    if (errors.length === 0) nodes += nodeCount
-    if (nodes > manifestLimits.nodes)
+    if (errors.length === 0) totalNodes += nodeCount
+    if (totalNodes > manifestLimits.nodes)
       throw new AppError({ kind: 'badConfig', reason: 'TooLarge', message: new LimitError('nodes').message })
     const fileErrors = errors.map(({ line, column, message }) => ({ file, line, column, message }))
     parsed.push({
@@ -84,13 +84,13 @@ async function parseFiles(files: readonly ManifestFile[], worker: ManifestWorker
 /** Concatenates the files, each after a comment with its name, and maps positions back to them. */
 function concatFiles(files: readonly ManifestFile[]) {
   let combined = ''
-  let lines = 0
+  let lineCount = 0
   const starts = files.map(({ file, text }) => {
     const separator = combined === '' ? '' : '--- '
     const part = `${separator}# ${visibleText(file).replace(/\s/g, ' ')}\n${text}${text.endsWith('\n') ? '' : '\n'}`
-    const lineOffset = lines + 1
+    const lineOffset = lineCount + 1
     combined += part
-    lines += countLineFeeds(part)
+    lineCount += countLineFeeds(part)
     return { file, lineOffset }
   })
   const toFilePosition = ({ line, column } = { line: 1, column: 1 }): FilePosition => {

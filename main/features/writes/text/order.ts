@@ -35,12 +35,12 @@ export function keyOf({ object, ref }: OrderedObject): string {
 /** Keys of the objects that admission and validation look up for this one, other than its Namespace. */
 export function getDependencyKeys({ object, ref, resolved }: OrderedObject): readonly string[] {
   const field = (...path: readonly string[]) => String(valueAt(object, path))
-  const role = field('roleRef', 'kind')
+  const roleKind = field('roleRef', 'kind')
   return [
     `CustomResourceDefinition//${resolved?.resource}.${resolved?.group}`,
     `ServiceAccount/${ref?.namespace}/${field('spec', 'serviceAccountName')}`,
     `PriorityClass//${field('spec', 'priorityClassName')}`,
     `RuntimeClass//${field('spec', 'runtimeClassName')}`,
-    `${role}/${role === 'Role' ? ref?.namespace : ''}/${field('roleRef', 'name')}`,
+    `${roleKind}/${roleKind === 'Role' ? ref?.namespace : ''}/${field('roleRef', 'name')}`,
   ]
 }

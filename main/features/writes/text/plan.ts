@@ -14,7 +14,7 @@ import {
 import { pluralize } from '#shared/text/index.ts'
 import type { Drafts } from '../drafts/drafts.ts'
 import type { DraftMetadata } from '../drafts/storage.ts'
-import { isContained } from '../plan/changes.ts'
+import { containsAll } from '../plan/changes.ts'
 import { readIfAllowed } from '../plan/dryRun.ts'
 import type { PlanInput, Plans } from '../plan/plans.ts'
 import { prepareForRecreate } from '../plan/prepareForRecreate.ts'
@@ -41,14 +41,14 @@ interface Services {
 }
 
 /** A manifest object and its resolved target. */
-interface Item extends OrderedObject {
+interface ResolvedObject extends OrderedObject {
   readonly source: LocatedObject
   readonly namespace: string
   readonly problem: AppErrorBody | null
 }
 
 interface PlannedDocument {
-  readonly item: Item
+  readonly item: ResolvedObject
   readonly requests: readonly PlannedRequest[]
 }
 
@@ -120,7 +120,7 @@ async function buildPlanInput(
     }
   }
   const defaultNamespace = params.namespace || deps.namespaceOf(context) || 'default'
-  const items = await resolveItems(
+  const items = await resolveObjects(
     api,
     parsed.objects.filter(entry => sourceIds?.has(getSourceId(entry)) ?? true),
     defaultNamespace,
@@ -157,10 +157,11 @@ async function buildPlanInput(
 /** Warns that changing the name targets a different object. */
 function getRenameWarnings(
   draftMetadata: DraftMetadata | null,
-  items: readonly Item[],
+  items: readonly ResolvedObject[],
 ): readonly Consequence[] {
-  const opened = draftMetadata?.ref ?? null
-  if (opened === null || items.some(({ ref }) => ref === null || refKey(ref) === refKey(opened))) return []
+  const openedRef = draftMetadata?.ref ?? null
+  if (openedRef === null || items.some(({ ref }) => ref === null || refKey(ref) === refKey(openedRef)))
+    return []
   const text = `Kubernetes objects cannot be renamed. This manifest describes a different object, so ${draftMetadata?.title} will not change.`
   return [{ severity: 'warning', text, refs: [], total: 0 }]
 }
@@ -172,11 +173,11 @@ const titleFormatters = {
   status: (subject: string, context: string): string => `Update status of ${subject} in ${context}`,
 }
 
-async function resolveItems(
+async function resolveObjects(
   api: ApiClient,
   objects: readonly LocatedObject[],
   defaultNamespace: string,
-): Promise<readonly Item[]> {
+): Promise<readonly ResolvedObject[]> {
   const resolved = await resolveKinds(api, objects)
   return objects.map((source, index) => {
     const resolvedKind = resolved[index]
@@ -189,11 +190,15 @@ async function resolveItems(
         resolved: null,
         problem: resolvedKind ?? null,
       }
-    return toItem(source, resolvedKind, defaultNamespace)
+    return toResolvedObject(source, resolvedKind, defaultNamespace)
   })
 }
 
-function toItem(source: LocatedObject, resolved: ResolvedKind, defaultNamespace: string): Item {
+function toResolvedObject(
+  source: LocatedObject,
+  resolved: ResolvedKind,
+  defaultNamespace: string,
+): ResolvedObject {
   const { metadata } = source.object
   const namespace = resolved.isNamespaced ? String(metadata.namespace || defaultNamespace) : ''
   const { managedFields: _managedFields, ...otherMetadata } = metadata
@@ -222,11 +227,12 @@ const missingNameError: AppErrorBody = {
 }
 
 /** Reports a document's error in its own step, so that the others are still planned. */
-async function planDocument(item: Item, planContext: PlanContext): Promise<PlannedDocument> {
+async function planDocument(item: ResolvedObject, planContext: PlanContext): Promise<PlannedDocument> {
   const { object, ref, resolved, problem } = item
-  const isGenerated = planContext.method.type === 'create' && 'generateName' in object.metadata
+  const hasGeneratedName = planContext.method.type === 'create' && 'generateName' in object.metadata
   try {
-    if (resolved === null || (ref === null && !isGenerated)) throw new AppError(problem ?? missingNameError)
+    if (resolved === null || (ref === null && !hasGeneratedName))
+      throw new AppError(problem ?? missingNameError)
     const document = await loadDocument({ ...item, resolved }, planContext)
     return { item, requests: buildRequests(document, planContext) }
   } catch (error) {
@@ -236,7 +242,7 @@ async function planDocument(item: Item, planContext: PlanContext): Promise<Plann
 }
 
 async function loadDocument(
-  { object, ref, resolved, namespace }: Item & { readonly resolved: ResolvedKind },
+  { object, ref, resolved, namespace }: ResolvedObject & { readonly resolved: ResolvedKind },
   { api, draftMetadata, method, getSchema, worker, signal, ...choices }: PlanContext,
 ): Promise<Document> {
   const isSameRef = (other: ObjectRef | null = null) =>
@@ -248,7 +254,7 @@ async function loadDocument(
   const live = resolved.definedBy === null ? await readIfAllowed(api, { ref }, signal) : null
   const schema = await getSchema(object)
   const shouldIgnoreStatus = live !== null && object.status != null && hasStatusSubresource(api, resolved)
-  const isStatusIgnored = shouldIgnoreStatus && !isContained(live.status ?? {}, object.status)
+  const isStatusIgnored = shouldIgnoreStatus && !containsAll(live.status ?? {}, object.status)
   const shape = getShape(schema)
   const document = {
     object,

@@ -58,7 +58,7 @@ function hash(content: Buffer | string): string {
 function buildCrdDocument(catalog: Catalog, group: string, version: string): object {
   const schemas: Record<string, unknown> = {}
   const paths: Record<string, unknown> = {}
-  const reversed = group.split('.').reverse().join('.')
+  const reversedGroup = group.split('.').reverse().join('.')
   for (const stored of catalog.getCrds(group)) {
     const crd = unpack(stored)
     const versionSpec = listAt(crd, 'spec', 'versions').find(entry => at(entry, 'name') === version)
@@ -72,7 +72,7 @@ function buildCrdDocument(catalog: Catalog, group: string, version: string): obj
         responses: { 200: { description: 'OK' } },
       },
     }
-    schemas[`${reversed}.${version}.${kind}`] = {
+    schemas[`${reversedGroup}.${version}.${kind}`] = {
       ...fieldsOf(at(versionSpec, 'schema', 'openAPIV3Schema')),
       properties: {
         ...fieldsOf(at(versionSpec, 'schema', 'openAPIV3Schema', 'properties')),

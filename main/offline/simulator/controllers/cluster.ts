@@ -37,7 +37,7 @@ export const resourceTypes = {
   crds: { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' },
 } as const
 
-const alphabet = 'bcdfghjklmnpqrstvwxz2456789'
+const nameSuffixAlphabet = 'bcdfghjklmnpqrstvwxz2456789'
 
 /** The simulated controllers' access to the store. Their writes bypass admission. */
 export class Cluster {
@@ -122,16 +122,18 @@ export class Cluster {
     ...parts: readonly string[]
   ): string {
     for (let attempt = 0; ; attempt++) {
-      const name = prefix + this.suffix(5, ...parts, String(attempt))
+      const name = prefix + this.hashSuffix(5, ...parts, String(attempt))
       if (this.store.get(resource, namespace, name) === null) return name
     }
   }
 
-  suffix(length: number, ...parts: readonly string[]): string {
+  hashSuffix(length: number, ...parts: readonly string[]): string {
     const hash = createHash('sha256')
       .update([this.#seed, ...parts].join('|'))
       .digest()
-    return [...hash.subarray(0, length)].map(byte => alphabet[byte % alphabet.length]).join('')
+    return [...hash.subarray(0, length)]
+      .map(byte => nameSuffixAlphabet[byte % nameSuffixAlphabet.length])
+      .join('')
   }
 
   #generateUid(...parts: readonly string[]): string {
@@ -149,7 +151,7 @@ export class Cluster {
       kind: 'Event',
       metadata: {
         namespace,
-        name: `${name}.${this.suffix(16, uid ?? '', reason, String(this.#createdCount))}`,
+        name: `${name}.${this.hashSuffix(16, uid ?? '', reason, String(this.#createdCount))}`,
       },
       involvedObject: {
         ...{ kind: object.kind, apiVersion: object.apiVersion, name, uid },

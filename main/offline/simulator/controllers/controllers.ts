@@ -59,7 +59,7 @@ export class Controllers {
   /** Namespaces whose Service endpoints may have changed. */
   readonly #serviceNamespaces = new Set<string>()
   #timer: Timer | null = null
-  #due = Number.POSITIVE_INFINITY
+  #dueAt = Number.POSITIVE_INFINITY
 
   constructor(options: ControllerOptions) {
     this.#cluster = new Cluster(options)
@@ -151,10 +151,10 @@ export class Controllers {
   }
 
   #schedule(delayMs: number): void {
-    const due = this.#clock.elapsed() + delayMs
-    if (this.#timer !== null && this.#due <= due) return
+    const dueAt = this.#clock.elapsed() + delayMs
+    if (this.#timer !== null && this.#dueAt <= dueAt) return
     this.#timer?.cancel()
-    this.#due = due
+    this.#dueAt = dueAt
     this.#timer = this.#clock.after(delayMs, () => {
       this.#timer = null
       this.#run()
@@ -165,7 +165,7 @@ export class Controllers {
     this.#reconcileCrds()
     this.#reconcileNamespaces()
     this.#reconcileWorkloads()
-    const next = this.#kubelet.run()
+    const nextDelayMs = this.#kubelet.run()
     this.#garbageCollector.run()
     reconcileStorage(this.#cluster)
     for (const namespace of drain(this.#pdbNamespaces))
@@ -174,7 +174,7 @@ export class Controllers {
     for (const namespace of drain(this.#serviceNamespaces))
       for (const service of this.#cluster.store.list(resourceTypes.services, namespace))
         reconcileService(this.#cluster, service)
-    if (next !== null) this.#schedule(Math.max(reconcileDelayMs, next))
+    if (nextDelayMs !== null) this.#schedule(Math.max(reconcileDelayMs, nextDelayMs))
   }
 
   #reconcileCrds(): void {

@@ -21,15 +21,17 @@ function buildEstablishedStatus(crd: KubeObject, now: string): object {
       reason,
       message,
     }
-  const storage = listAt(spec, 'versions').find(item => at(item, 'storage') === true)
-  const stored = listAt(status, 'storedVersions').map(item => text(item))
+  const storageVersion = listAt(spec, 'versions').find(item => at(item, 'storage') === true)
+  const storedVersions = listAt(status, 'storedVersions').map(item => text(item))
   return {
     conditions: [
       condition('NamesAccepted', 'NoConflicts', 'no conflicts found'),
       condition('Established', 'InitialNamesAccepted', 'the initial names have been accepted'),
     ],
     acceptedNames: fieldsOf(at(spec, 'names')),
-    storedVersions: [...new Set([...stored, text(at(storage, 'name'))])].filter(item => item !== ''),
+    storedVersions: [...new Set([...storedVersions, text(at(storageVersion, 'name'))])].filter(
+      item => item !== '',
+    ),
   }
 }
 

@@ -14,18 +14,18 @@ export function reconcileDaemonSet(cluster: Cluster, daemonSet: KubeObject): voi
   adopt(cluster, resourceTypes.pods, daemonSet)
   const hash = hashOf(ensureCurrentRevision(cluster, daemonSet))
   const template = at(daemonSet, 'spec', 'template')
-  const nodes = cluster.store
+  const nodeNames = cluster.store
     .list(resourceTypes.nodes)
     .filter(node => canRunDaemonPod(node, podFromTemplate(daemonSet, template, '')))
     .map(({ metadata }) => metadata.name)
-  for (const name of nodes) {
+  for (const name of nodeNames) {
     const hasPod = listPods(cluster, daemonSet).some(pod => nodeOf(pod) === name)
     if (!hasPod) addPod(cluster, daemonSet, name, hash)
   }
   for (const pod of listPods(cluster, daemonSet))
-    if (!nodes.includes(nodeOf(pod))) deletePod(cluster, daemonSet, pod)
+    if (!nodeNames.includes(nodeOf(pod))) deletePod(cluster, daemonSet, pod)
   replaceOutdated(cluster, daemonSet, hash)
-  updateStatus(cluster, daemonSet, nodes.length, hash)
+  updateStatus(cluster, daemonSet, nodeNames.length, hash)
 }
 
 const listPods = (cluster: Cluster, daemonSet: KubeObject): readonly KubeObject[] =>
@@ -61,19 +61,19 @@ function replaceOutdated(cluster: Cluster, daemonSet: KubeObject, hash: string):
   if (next !== undefined && (pods.every(isReady) || !isReady(next))) deletePod(cluster, daemonSet, next)
 }
 
-function updateStatus(cluster: Cluster, original: KubeObject, desired: number, hash: string): void {
+function updateStatus(cluster: Cluster, original: KubeObject, desiredCount: number, hash: string): void {
   const daemonSet = cluster.getLatest(resourceTypes.daemonSets, original)
   if (daemonSet === null) return
   const pods = listPods(cluster, daemonSet).filter(pod => !isTerminating(pod))
-  const ready = pods.filter(isReady).length
+  const readyCount = pods.filter(isReady).length
   cluster.setStatus(resourceTypes.daemonSets, daemonSet, {
     observedGeneration: daemonSet.metadata.generation,
     currentNumberScheduled: pods.length,
-    desiredNumberScheduled: desired,
+    desiredNumberScheduled: desiredCount,
     numberMisscheduled: 0,
-    numberReady: ready,
-    numberAvailable: ready || undefined,
-    numberUnavailable: desired - ready || undefined,
+    numberReady: readyCount,
+    numberAvailable: readyCount || undefined,
+    numberUnavailable: desiredCount - readyCount || undefined,
     updatedNumberScheduled: pods.filter(pod => hasRevision(pod, hash)).length || undefined,
   })
 }

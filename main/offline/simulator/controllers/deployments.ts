@@ -43,8 +43,8 @@ function scalePaused(cluster: Cluster, deployment: KubeObject, replicaSets: read
     (a, b) => replicasOf(b) - replicasOf(a) || revisionOf(b) - revisionOf(a),
   )
   if (largest === undefined) return
-  const rest = sum(replicaSets.filter(replicaSet => replicaSet !== largest).map(replicasOf))
-  scale(cluster, deployment, largest, Math.max(0, getSpecNumber(deployment, 'replicas', 1) - rest))
+  const otherReplicas = sum(replicaSets.filter(replicaSet => replicaSet !== largest).map(replicasOf))
+  scale(cluster, deployment, largest, Math.max(0, getSpecNumber(deployment, 'replicas', 1) - otherReplicas))
 }
 
 function createReplicaSet(
@@ -54,7 +54,7 @@ function createReplicaSet(
 ): void {
   const { name, namespace = '' } = deployment.metadata
   const template = at(deployment, 'spec', 'template')
-  const hash = cluster.suffix(10, name, JSON.stringify(normalizePodTemplate(template)))
+  const hash = cluster.hashSuffix(10, name, JSON.stringify(normalizePodTemplate(template)))
   const labels = { ...fieldsOf(at(template, 'metadata', 'labels')), 'pod-template-hash': hash }
   const selector = fieldsOf(at(deployment, 'spec', 'selector'))
   const revision = Math.max(0, ...replicaSets.map(revisionOf)) + 1
@@ -115,25 +115,25 @@ function rollOut(
   others: readonly KubeObject[],
 ): void {
   const replicas = getSpecNumber(deployment, 'replicas', 1)
-  const old = others.filter(replicaSet => replicasOf(replicaSet) > 0)
+  const oldSets = others.filter(replicaSet => replicasOf(replicaSet) > 0)
   if (text(at(deployment, 'spec', 'strategy', 'type')) === 'Recreate') {
-    for (const replicaSet of old) scale(cluster, deployment, replicaSet, 0)
-    const isEmpty = others.every(
+    for (const replicaSet of oldSets) scale(cluster, deployment, replicaSet, 0)
+    const hasNoOldPods = others.every(
       replicaSet => cluster.listControlled(resourceTypes.pods, replicaSet).length === 0,
     )
-    if (isEmpty) scale(cluster, deployment, current, replicas)
+    if (hasNoOldPods) scale(cluster, deployment, current, replicas)
     return
   }
-  if (old.length === 0) {
+  if (oldSets.length === 0) {
     scale(cluster, deployment, current, replicas)
     return
   }
   const { surge, unavailable } = getRolloutLimits(deployment, replicas)
-  const headroom = replicas + surge - replicasOf(current) - sum(old.map(replicasOf))
+  const headroom = replicas + surge - replicasOf(current) - sum(oldSets.map(replicasOf))
   const target = Math.min(replicas, replicasOf(current) + Math.max(0, headroom))
   const maxScaleDown =
-    availableReplicasOf(current) + sum(old.map(availableReplicasOf)) - (replicas - unavailable)
-  if (target === replicasOf(current)) scaleDownOld(cluster, deployment, old, maxScaleDown)
+    availableReplicasOf(current) + sum(oldSets.map(availableReplicasOf)) - (replicas - unavailable)
+  if (target === replicasOf(current)) scaleDownOld(cluster, deployment, oldSets, maxScaleDown)
   else scale(cluster, deployment, current, target)
 }
 
@@ -141,24 +141,24 @@ function rollOut(
 function scaleDownOld(
   cluster: Cluster,
   deployment: KubeObject,
-  old: readonly KubeObject[],
+  oldSets: readonly KubeObject[],
   maxScaleDown: number,
 ): void {
   let remaining = Math.max(0, maxScaleDown)
-  for (const replicaSet of [...old].sort((a, b) => revisionOf(a) - revisionOf(b))) {
+  for (const replicaSet of [...oldSets].sort((a, b) => revisionOf(a) - revisionOf(b))) {
     const unavailable =
       replicasOf(replicaSet) - Math.min(replicasOf(replicaSet), availableReplicasOf(replicaSet))
-    const removed = Math.min(availableReplicasOf(replicaSet), remaining)
-    remaining -= removed
-    scale(cluster, deployment, replicaSet, Math.max(0, replicasOf(replicaSet) - unavailable - removed))
+    const removedCount = Math.min(availableReplicasOf(replicaSet), remaining)
+    remaining -= removedCount
+    scale(cluster, deployment, replicaSet, Math.max(0, replicasOf(replicaSet) - unavailable - removedCount))
   }
 }
 
 /** Resolves maxSurge (rounded up) and maxUnavailable (rounded down) to Pod counts. */
 function getRolloutLimits(deployment: KubeObject, replicas: number) {
-  const rolling = fieldsOf(at(deployment, 'spec', 'strategy', 'rollingUpdate'))
-  const surge = resolveIntOrPercent(rolling.maxSurge, replicas, Math.ceil)
-  const unavailable = resolveIntOrPercent(rolling.maxUnavailable, replicas, Math.floor)
+  const rollingUpdate = fieldsOf(at(deployment, 'spec', 'strategy', 'rollingUpdate'))
+  const surge = resolveIntOrPercent(rollingUpdate.maxSurge, replicas, Math.ceil)
+  const unavailable = resolveIntOrPercent(rollingUpdate.maxUnavailable, replicas, Math.floor)
   return surge === 0 && unavailable === 0 ? { surge, unavailable: 1 } : { surge, unavailable }
 }
 
@@ -184,21 +184,21 @@ function updateStatus(cluster: Cluster, original: KubeObject, template: JsonObje
   const current = replicaSets.find(replicaSet => hasTemplate(replicaSet, template))
   const sumStatus = (field: string): number =>
     sum(replicaSets.map(replicaSet => integer(at(replicaSet, 'status', field))))
-  const [replicas, ready, availableCount] = ['replicas', 'readyReplicas', 'availableReplicas'].map(
+  const [replicas, readyCount, availableCount] = ['replicas', 'readyReplicas', 'availableReplicas'].map(
     sumStatus,
   ) as [number, number, number]
   const target = getSpecNumber(deployment, 'replicas', 1)
-  const updated = integer(at(current, 'status', 'replicas'))
-  const missing = Math.max(0, Math.max(target, replicas) - availableCount)
-  const isDone = updated === target && replicas === target && availableCount === target
+  const updatedCount = integer(at(current, 'status', 'replicas'))
+  const unavailableCount = Math.max(0, Math.max(target, replicas) - availableCount)
+  const isDone = updatedCount === target && replicas === target && availableCount === target
   const isAvailable = availableCount >= target - getRolloutLimits(deployment, target).unavailable
   cluster.setStatus(resourceTypes.deployments, deployment, {
     observedGeneration: deployment.metadata.generation,
     replicas: replicas || undefined,
-    updatedReplicas: updated || undefined,
-    readyReplicas: ready || undefined,
+    updatedReplicas: updatedCount || undefined,
+    readyReplicas: readyCount || undefined,
     availableReplicas: availableCount || undefined,
-    unavailableReplicas: missing || undefined,
+    unavailableReplicas: unavailableCount || undefined,
     conditions: buildConditions(cluster, deployment, current?.metadata.name ?? '', isAvailable, isDone),
   })
 }

@@ -160,7 +160,7 @@ function withoutReferences(
   shouldRemove: (uid: string) => boolean,
 ): ManagedFieldsEntry {
   const fields = fieldsOf(entry.fieldsV1)
-  const { 'f:ownerReferences': references, ...others } = fieldsOf(fields['f:metadata'])
+  const { 'f:ownerReferences': references, ...otherMetadata } = fieldsOf(fields['f:metadata'])
   if (references === undefined) return entry
   const shouldKeep = (key: string): boolean => {
     const [, uid] = /^k:\{"uid":"([^"]*)"\}$/.exec(key) ?? []
@@ -169,8 +169,8 @@ function withoutReferences(
   const remaining = Object.entries(fieldsOf(references)).filter(([key]) => shouldKeep(key))
   const ownerFields =
     remaining.length === 0 ? {} : { 'f:ownerReferences': Object.fromEntries([['.', {}], ...remaining]) }
-  const metadata = { ...others, ...ownerFields }
-  const { 'f:metadata': _before, ...rest } = fields
+  const metadata = { ...otherMetadata, ...ownerFields }
+  const { 'f:metadata': _metadata, ...rest } = fields
   const isEmpty = Object.keys(metadata).length === 0
   return { ...entry, fieldsV1: isEmpty ? rest : { ...rest, 'f:metadata': metadata } }
 }

@@ -32,9 +32,9 @@ function updateStatus(cluster: Cluster, original: KubeObject, succeeded: number,
   if (job === null) return
   const isSuspended = at(job, 'spec', 'suspend') === true
   const active = isSuspended ? [] : listActivePods(cluster, job)
-  const started = text(at(job, 'status', 'startTime'))
+  const startTime = text(at(job, 'status', 'startTime'))
   cluster.setStatus(resourceTypes.jobs, job, {
-    startTime: isSuspended ? undefined : started === '' ? cluster.timestamp : started,
+    startTime: isSuspended ? undefined : startTime === '' ? cluster.timestamp : startTime,
     active: active.length || undefined,
     ready: active.filter(isReady).length,
     succeeded: succeeded || undefined,

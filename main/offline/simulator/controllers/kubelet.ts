@@ -36,14 +36,14 @@ export class Kubelet {
 
   /** Returns the milliseconds until the next run is needed, or null if there is no timed work. */
   run(): number | null {
-    let next: number | null = null
+    let nextDelayMs: number | null = null
     for (const [uid, tracked] of this.#pods) {
       const pod = this.#cluster.getLatest(resourceTypes.pods, tracked)
       const delayMs = pod === null ? null : this.#step(pod)
       if (pod === null || (delayMs === null && isSettled(pod))) this.#pods.delete(uid)
-      if (delayMs !== null) next = Math.min(next ?? delayMs, delayMs)
+      if (delayMs !== null) nextDelayMs = Math.min(nextDelayMs ?? delayMs, delayMs)
     }
-    return next
+    return nextDelayMs
   }
 
   /** Returns the milliseconds until the Pod's next transition, or null if there is none. */
@@ -53,8 +53,8 @@ export class Kubelet {
     if (text(at(pod, 'spec', 'nodeName')) === '')
       return usesDefaultScheduler(pod) ? this.#schedule(pod) : null
     const { now } = this.#cluster
-    const started = Date.parse(text(at(pod, 'status', 'startTime')))
-    if (Number.isNaN(started)) {
+    const startedAt = Date.parse(text(at(pod, 'status', 'startTime')))
+    if (Number.isNaN(startedAt)) {
       this.#cluster.setStatus(resourceTypes.pods, pod, {
         startTime: formatTimestamp(now),
         ...buildCreatingStatus(pod),
@@ -62,11 +62,11 @@ export class Kubelet {
       return startupMs
     }
     if (text(at(pod, 'status', 'phase')) === 'Pending') {
-      if (now - started < startupMs) return startupMs - (now - started)
+      if (now - startedAt < startupMs) return startupMs - (now - startedAt)
       this.#cluster.setStatus(resourceTypes.pods, pod, buildRunningStatus(pod, now))
     }
     if (controllerOf(pod)?.kind !== 'Job') return null
-    if (now - started < jobDurationMs) return jobDurationMs - (now - started)
+    if (now - startedAt < jobDurationMs) return jobDurationMs - (now - startedAt)
     this.#cluster.setStatus(resourceTypes.pods, pod, buildSucceededStatus(pod, now))
     return null
   }

@@ -17,25 +17,25 @@ export function reconcilePdb(cluster: Cluster, pdb: KubeObject): void {
   const pods = cluster.store
     .list(resourceTypes.pods, pdb.metadata.namespace)
     .filter(pod => matchesSelector(at(pdb, 'spec', 'selector'), pod) && !isPodFinished(pod))
-  const expected = expectedPods(cluster, pods)
+  const podCount = countExpectedPods(cluster, pods)
   const { minAvailable, maxUnavailable } = fieldsOf(pdb.spec)
-  const desired =
+  const desiredCount =
     maxUnavailable === undefined
-      ? resolveIntOrPercent(minAvailable ?? 1, expected, Math.ceil)
-      : Math.max(0, expected - resolveIntOrPercent(maxUnavailable, expected, Math.ceil))
+      ? resolveIntOrPercent(minAvailable ?? 1, podCount, Math.ceil)
+      : Math.max(0, podCount - resolveIntOrPercent(maxUnavailable, podCount, Math.ceil))
   const activeNames = new Set(pods.filter(pod => !isTerminating(pod)).map(({ metadata }) => metadata.name))
   const disrupted = Object.entries(fieldsOf(at(pdb, 'status', 'disruptedPods'))).filter(([name]) =>
     activeNames.has(name),
   )
   const disruptedNames = new Set(disrupted.map(([name]) => name))
-  const healthy = pods.filter(pod => isReady(pod) && !disruptedNames.has(pod.metadata.name)).length
-  const allowed = expected === 0 ? 0 : Math.max(0, healthy - desired)
+  const healthyCount = pods.filter(pod => isReady(pod) && !disruptedNames.has(pod.metadata.name)).length
+  const allowedCount = podCount === 0 ? 0 : Math.max(0, healthyCount - desiredCount)
   cluster.setStatus(resourceTypes.pdbs, pdb, {
-    ...{ currentHealthy: healthy, desiredHealthy: desired, expectedPods: expected },
-    disruptionsAllowed: allowed,
+    ...{ currentHealthy: healthyCount, desiredHealthy: desiredCount, expectedPods: podCount },
+    disruptionsAllowed: allowedCount,
     disruptedPods: disrupted.length === 0 ? undefined : Object.fromEntries(disrupted),
     observedGeneration: pdb.metadata.generation,
-    conditions: buildConditions(cluster, pdb, allowed > 0),
+    conditions: buildConditions(cluster, pdb, allowedCount > 0),
   })
 }
 
@@ -45,9 +45,9 @@ const scalableResources: Readonly<Record<string, StoredResource>> = {
 }
 
 /** Sums the controllers' desired replicas, plus one for each unmanaged Pod. */
-function expectedPods({ store }: Cluster, pods: readonly KubeObject[]): number {
-  const owners = new Map<string, number>()
-  let unmanaged = 0
+function countExpectedPods({ store }: Cluster, pods: readonly KubeObject[]): number {
+  const ownerReplicas = new Map<string, number>()
+  let unmanagedCount = 0
   for (const pod of pods) {
     const owner = controllerOf(pod)
     const resource = scalableResources[owner?.kind ?? '']
@@ -55,11 +55,14 @@ function expectedPods({ store }: Cluster, pods: readonly KubeObject[]): number {
       owner === undefined || resource === undefined
         ? null
         : store.get(resource, pod.metadata.namespace ?? '', owner.name)
-    if (controller === null) unmanaged++
+    if (controller === null) unmanagedCount++
     else
-      owners.set(`${controller.kind}/${controller.metadata.name}`, getSpecNumber(controller, 'replicas', 1))
+      ownerReplicas.set(
+        `${controller.kind}/${controller.metadata.name}`,
+        getSpecNumber(controller, 'replicas', 1),
+      )
   }
-  return unmanaged + [...owners.values()].reduce((sum, item) => sum + item, 0)
+  return unmanagedCount + [...ownerReplicas.values()].reduce((sum, item) => sum + item, 0)
 }
 
 function buildConditions({ timestamp }: Cluster, pdb: KubeObject, isSufficient: boolean): readonly unknown[] {

@@ -80,13 +80,13 @@ export function reconcileReplicaSet(cluster: Cluster, replicaSet: KubeObject): v
       'replicaset-controller',
     )
   }
-  const current = listActivePods(cluster, replicaSet)
-  const ready = current.filter(isReady).length
+  const currentPods = listActivePods(cluster, replicaSet)
+  const readyCount = currentPods.filter(isReady).length
   cluster.setStatus(resourceTypes.replicaSets, replicaSet, {
-    replicas: current.length,
-    fullyLabeledReplicas: current.length || undefined,
-    readyReplicas: ready || undefined,
-    availableReplicas: ready || undefined,
+    replicas: currentPods.length,
+    fullyLabeledReplicas: currentPods.length || undefined,
+    readyReplicas: readyCount || undefined,
+    availableReplicas: readyCount || undefined,
     observedGeneration: replicaSet.metadata.generation,
   })
 }

@@ -6,15 +6,15 @@ import { normalizePodTemplate } from './templates.ts'
 /** Returns the ControllerRevision for the owner's current template, creating it if needed. */
 export function ensureCurrentRevision(cluster: Cluster, owner: KubeObject): KubeObject {
   const template = normalizePodTemplate(at(owner, 'spec', 'template'))
-  const all = cluster.listControlled(resourceTypes.revisions, owner)
-  const newest = Math.max(0, ...all.map(item => integer(item.revision)))
-  const existing = all.find(item =>
+  const revisions = cluster.listControlled(resourceTypes.revisions, owner)
+  const maxRevision = Math.max(0, ...revisions.map(item => integer(item.revision)))
+  const existing = revisions.find(item =>
     isEqual(normalizePodTemplate(at(item, 'data', 'spec', 'template')), template),
   )
-  if (existing === undefined) return addRevision(cluster, owner, template, newest + 1)
+  if (existing === undefined) return addRevision(cluster, owner, template, maxRevision + 1)
   // A rollback makes the old revision the newest.
-  if (integer(existing.revision) < newest)
-    cluster.update(resourceTypes.revisions, { ...existing, revision: newest + 1 })
+  if (integer(existing.revision) < maxRevision)
+    cluster.update(resourceTypes.revisions, { ...existing, revision: maxRevision + 1 })
   return existing
 }
 
@@ -29,7 +29,7 @@ function addRevision(
   revision: number,
 ): KubeObject {
   const { name, namespace = '' } = owner.metadata
-  const hash = cluster.suffix(10, owner.kind, name, JSON.stringify(template))
+  const hash = cluster.hashSuffix(10, owner.kind, name, JSON.stringify(template))
   prune(cluster, owner)
   return cluster.create(resourceTypes.revisions, {
     apiVersion: 'apps/v1',
@@ -49,10 +49,10 @@ function addRevision(
 /** Deletes unused revisions beyond revisionHistoryLimit. */
 function prune(cluster: Cluster, owner: KubeObject): void {
   const pods = cluster.listControlled(resourceTypes.pods, owner)
-  const used = new Set(pods.map(pod => text(pod.metadata.labels?.['controller-revision-hash'])))
+  const usedHashes = new Set(pods.map(pod => text(pod.metadata.labels?.['controller-revision-hash'])))
   const unused = cluster
     .listControlled(resourceTypes.revisions, owner)
-    .filter(item => !used.has(hashOf(item)) && !used.has(item.metadata.name))
+    .filter(item => !usedHashes.has(hashOf(item)) && !usedHashes.has(item.metadata.name))
     .sort((a, b) => integer(a.revision) - integer(b.revision))
   const limit = getSpecNumber(owner, 'revisionHistoryLimit', 10)
   for (const item of unused.slice(0, Math.max(0, unused.length - limit)))

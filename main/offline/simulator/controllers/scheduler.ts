@@ -15,13 +15,13 @@ export function chooseNode(
   const podsByNode = Map.groupBy(cluster.store.list(resourceTypes.pods), pod =>
     text(at(pod, 'spec', 'nodeName')),
   )
-  const load = (node: string): number => podsByNode.get(node)?.length ?? 0
+  const countPods = (node: string): number => podsByNode.get(node)?.length ?? 0
   let best: string | null = null
   for (const node of nodes) {
     const reason = getUnfitReason(node, pod)
     const { name } = node.metadata
     if (reason !== null) reasonCounts.set(reason, (reasonCounts.get(reason) ?? 0) + 1)
-    else if (best === null || load(name) < load(best)) best = name
+    else if (best === null || countPods(name) < countPods(best)) best = name
   }
   if (best !== null) return { node: best }
   const summary = [...reasonCounts].map(([reason, count]) => `${count} ${reason}`).join(', ')
@@ -30,7 +30,7 @@ export function chooseNode(
 
 function getUnfitReason(node: KubeObject, pod: KubeObject): string | null {
   const taint = findUntoleratedTaint(node, pod)
-  if (at(node, 'spec', 'unschedulable') === true && !tolerates(pod, unschedulable))
+  if (at(node, 'spec', 'unschedulable') === true && !tolerates(pod, unschedulableTaint))
     return 'node(s) were unschedulable'
   if (taint !== null) return `node(s) had untolerated taint {${taint}}`
   if (!hasCondition(node, 'Ready')) return 'node(s) were not ready'
@@ -39,13 +39,13 @@ function getUnfitReason(node: KubeObject, pod: KubeObject): string | null {
   return matches ? null : "node(s) didn't match Pod's node affinity/selector"
 }
 
-const unschedulable = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
+const unschedulableTaint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
 
 function findUntoleratedTaint(node: KubeObject, pod: KubeObject): string | null {
   for (const taint of listAt(node, 'spec', 'taints')) {
     const key = text(at(taint, 'key'))
     const isSoft = text(at(taint, 'effect')) === 'PreferNoSchedule'
-    if (isSoft || key === unschedulable.key || tolerates(pod, taint)) continue
+    if (isSoft || key === unschedulableTaint.key || tolerates(pod, taint)) continue
     return `${key}: ${text(at(taint, 'value'))}`
   }
   return null
@@ -62,8 +62,8 @@ function tolerates(pod: KubeObject, taint: unknown): boolean {
 
 /** Whether a DaemonSet Pod can run on the node. As in Kubernetes, cordoned nodes are eligible. */
 export function canRunDaemonPod(node: KubeObject, pod: KubeObject): boolean {
-  const asDaemon = { ...pod, spec: { ...fieldsOf(pod.spec), tolerations: daemonTolerations(pod) } }
-  return getUnfitReason(node, asDaemon) === null
+  const daemonPod = { ...pod, spec: { ...fieldsOf(pod.spec), tolerations: daemonTolerations(pod) } }
+  return getUnfitReason(node, daemonPod) === null
 }
 
 /** Source: kubernetes/pkg/controller/daemon/util. */

@@ -96,9 +96,9 @@ function addPvc(cluster: Cluster, statefulSet: KubeObject, claimTemplate: unknow
 
 /** Deletes surplus Pods, highest ordinal first. Returns true if there are none. */
 function scaleDown(cluster: Cluster, statefulSet: KubeObject, pods: Pods): boolean {
-  const desired = new Set(getDesiredPodNames(statefulSet))
+  const desiredNames = new Set(getDesiredPodNames(statefulSet))
   const surplus = [...pods.values()]
-    .filter(({ metadata }) => !desired.has(metadata.name))
+    .filter(({ metadata }) => !desiredNames.has(metadata.name))
     .sort(byOrdinalDescending)
   for (const pod of surplus) {
     if (!isTerminating(pod)) deletePod(cluster, statefulSet, pod)
@@ -139,19 +139,19 @@ function updateStatus(cluster: Cluster, original: KubeObject, revision: KubeObje
   const statefulSet = cluster.getLatest(resourceTypes.statefulSets, original)
   if (statefulSet === null) return
   const pods = cluster.listControlled(resourceTypes.pods, statefulSet)
-  const ready = pods.filter(isReady).length
-  const updated = pods.filter(pod => hasRevision(pod, revision)).length
-  const isDone = updated === pods.length && pods.length === getSpecNumber(statefulSet, 'replicas', 1)
+  const readyCount = pods.filter(isReady).length
+  const updatedCount = pods.filter(pod => hasRevision(pod, revision)).length
+  const isDone = updatedCount === pods.length && pods.length === getSpecNumber(statefulSet, 'replicas', 1)
   const { name } = revision.metadata
-  const before = text(at(statefulSet, 'status', 'currentRevision'), name)
+  const previousRevision = text(at(statefulSet, 'status', 'currentRevision'), name)
   cluster.setStatus(resourceTypes.statefulSets, statefulSet, {
     observedGeneration: statefulSet.metadata.generation,
     replicas: pods.length,
-    readyReplicas: ready || undefined,
-    availableReplicas: ready,
-    updatedReplicas: updated || undefined,
-    currentReplicas: (isDone ? updated : pods.length - updated) || undefined,
-    currentRevision: isDone ? name : before,
+    readyReplicas: readyCount || undefined,
+    availableReplicas: readyCount,
+    updatedReplicas: updatedCount || undefined,
+    currentReplicas: (isDone ? updatedCount : pods.length - updatedCount) || undefined,
+    currentRevision: isDone ? name : previousRevision,
     updateRevision: name,
   })
 }

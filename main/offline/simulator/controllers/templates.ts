@@ -15,9 +15,9 @@ export function normalizePodTemplate(template: unknown): JsonObject {
     ...rest,
     metadata: { ...metadata, ...annotationFields, labels: Object.fromEntries(labels) },
   }
-  const set = { apiVersion: 'apps/v1', kind: 'ReplicaSet', metadata: {}, spec: { template: stripped } }
+  const wrapper = { apiVersion: 'apps/v1', kind: 'ReplicaSet', metadata: {}, spec: { template: stripped } }
   const kind = { group: 'apps', version: 'v1', kind: 'ReplicaSet' }
-  const { object } = withDefaults(kind, JSON.parse(JSON.stringify(set)) as JsonObject)
+  const { object } = withDefaults(kind, JSON.parse(JSON.stringify(wrapper)) as JsonObject)
   return fieldsOf(at(object, 'spec', 'template')) as JsonObject
 }
 

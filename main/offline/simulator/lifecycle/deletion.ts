@@ -39,7 +39,7 @@ export function applyDeletion(
   const marked = isCrd
     ? { ...metadata, deletionTimestamp: metadata.deletionTimestamp ?? formatTimestamp(now) }
     : markDeleted(metadata, graceSeconds, now)
-  const { finalizers: _before, ...rest } = marked
+  const { finalizers: _finalizers, ...rest } = marked
   const deleted = {
     ...object,
     metadata: { ...rest, ...(finalizers.length === 0 ? {} : { finalizers }) },
@@ -59,11 +59,11 @@ export const formatTimestamp = (epochMs: number): string =>
 
 /** A repeated delete can only shorten the grace period. */
 function markDeleted(metadata: JsonObject, graceSeconds: number, now: number): JsonObject {
-  const before = text(metadata.deletionTimestamp)
-  if (before !== '') {
+  const deletedAt = text(metadata.deletionTimestamp)
+  if (deletedAt !== '') {
     const previousGrace = Number(metadata.deletionGracePeriodSeconds ?? 0)
     if (graceSeconds >= previousGrace) return metadata
-    const deletionTimestamp = formatTimestamp(Date.parse(before) - (previousGrace - graceSeconds) * 1000)
+    const deletionTimestamp = formatTimestamp(Date.parse(deletedAt) - (previousGrace - graceSeconds) * 1000)
     return { ...metadata, deletionTimestamp, deletionGracePeriodSeconds: graceSeconds }
   }
   const { generation } = metadata
@@ -94,17 +94,17 @@ function computeFinalizers(
   { group, resource }: StoredResource,
   options: JsonObject,
 ): string[] {
-  const before = listOf(metadata.finalizers).map(item => text(item))
+  const existing = listOf(metadata.finalizers).map(item => text(item))
   const policy = text(options.propagationPolicy)
   const orphan = options.orphanDependents
   const isExplicit = policy !== '' || typeof orphan === 'boolean'
   const isOrphaning = isExplicit
     ? policy === 'Orphan' || orphan === true
-    : before.includes(orphanFinalizer) ||
-      (!before.includes(foregroundFinalizer) && orphanByDefault.has(`${group}/${resource}`))
-  const isForeground = isExplicit ? policy === 'Foreground' : before.includes(foregroundFinalizer)
+    : existing.includes(orphanFinalizer) ||
+      (!existing.includes(foregroundFinalizer) && orphanByDefault.has(`${group}/${resource}`))
+  const isForeground = isExplicit ? policy === 'Foreground' : existing.includes(foregroundFinalizer)
   return [
-    ...before.filter(item => item !== orphanFinalizer && item !== foregroundFinalizer),
+    ...existing.filter(item => item !== orphanFinalizer && item !== foregroundFinalizer),
     ...(isOrphaning ? [orphanFinalizer] : []),
     ...(isForeground ? [foregroundFinalizer] : []),
   ]

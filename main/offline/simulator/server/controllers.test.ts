@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { at, listOf } from '#shared/kube/index.ts'
-import { apps, configMap, setUpWritableCluster, shop } from '#test/support/simulator/writes.ts'
+import { appsPath, configMap, setUpWritableCluster, shopPath } from '#test/support/simulator/writes.ts'
 import type { StoredResource } from '../store/index.ts'
 import { text } from '../tables/index.ts'
 
@@ -38,7 +38,7 @@ const ownedBy = ({ apiVersion, kind, metadata }: KubeObject, overrides: object =
 const configMapGetter = (name: string) => () => find(coreResource('configmaps'), name)
 
 describe('garbage collection', () => {
-  const configMapsPath = `${shop}/configmaps`
+  const configMapsPath = `${shopPath}/configmaps`
 
   it('deletes dependents after the owner with background propagation', async () => {
     const owner = await create(configMapsPath, configMap('background-owner'))
@@ -128,10 +128,10 @@ describe('CRD controller', () => {
     },
   }
   it('serves the kind until the CRD is deleted', async () => {
-    const lamps = '/apis/light.example/v1/namespaces/shop/lamps'
+    const lampsPath = '/apis/light.example/v1/namespaces/shop/lamps'
     expect((await cluster.send('GET', '/apis/light.example/v1')).status).toBe(404)
     await create(crdsPath, crd)
-    const stored = () =>
+    const getCrd = () =>
       find(
         { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' },
         'lamps.light.example',
@@ -139,7 +139,7 @@ describe('CRD controller', () => {
       )
     await expect
       .poll(
-        () => listOf(at(stored(), 'status', 'conditions')).map(condition => at(condition, 'type')),
+        () => listOf(at(getCrd(), 'status', 'conditions')).map(condition => at(condition, 'type')),
         pollOptions,
       )
       .toEqual(['NamesAccepted', 'Established'])
@@ -151,10 +151,10 @@ describe('CRD controller', () => {
       metadata: { name: 'a' },
       spec: { lit: true },
     }
-    await create(lamps, lamp)
-    expect((await cluster.send('GET', `${lamps}/a`)).body.spec).toEqual({ lit: true })
+    await create(lampsPath, lamp)
+    expect((await cluster.send('GET', `${lampsPath}/a`)).body.spec).toEqual({ lit: true })
     await cluster.send('DELETE', `${crdsPath}/lamps.light.example`)
-    await expect.poll(stored, pollOptions).toBeNull()
+    await expect.poll(getCrd, pollOptions).toBeNull()
     expect((await cluster.send('GET', '/apis/light.example/v1')).status).toBe(404)
   })
 })
@@ -162,31 +162,33 @@ describe('CRD controller', () => {
 describe('workload controllers', () => {
   it('scales a Deployment onto schedulable nodes', async () => {
     await cluster.send('PATCH', '/api/v1/nodes/mill-a1', { spec: { unschedulable: true } }, mergePatch)
-    const before = new Set(listPods('web').map(({ metadata }) => metadata.name))
+    const oldPodNames = new Set(listPods('web').map(({ metadata }) => metadata.name))
     const scale = await cluster.send(
       'PATCH',
-      `${apps}/shop/deployments/web/scale`,
+      `${appsPath}/shop/deployments/web/scale`,
       { spec: { replicas: 6 } },
       mergePatch,
     )
     expect(scale.body.spec).toEqual({ replicas: 6 })
     await expect.poll(() => countReadyPods('web'), pollOptions).toBe(6)
-    const newPods = listPods('web').filter(({ metadata }) => !before.has(metadata.name))
+    const newPods = listPods('web').filter(({ metadata }) => !oldPodNames.has(metadata.name))
     expect(newPods.length).toBeGreaterThan(0)
     expect(newPods.map(pod => at(pod, 'spec', 'nodeName'))).not.toContain('mill-a1')
     const status = () => find(appsResource('deployments'), 'web')?.status
     await expect
       .poll(status, pollOptions)
       .toMatchObject({ replicas: 6, updatedReplicas: 6, availableReplicas: 6 })
-    const slices = () =>
+    const listEndpoints = () =>
       cluster.store
         .collection({ group: 'discovery.k8s.io', resource: 'endpointslices' })
         .list('shop')
         .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === 'web')
         .flatMap(slice => listOf(slice.endpoints))
-    await expect.poll(() => slices().length, pollOptions).toBe(6)
+    await expect.poll(() => listEndpoints().length, pollOptions).toBe(6)
     // Scaling does not trigger a rollout, so the existing Pods remain.
-    expect(listPods('web').filter(({ metadata }) => before.has(metadata.name)).length).toBe(before.size)
+    expect(listPods('web').filter(({ metadata }) => oldPodNames.has(metadata.name)).length).toBe(
+      oldPodNames.size,
+    )
     await cluster.send('PATCH', '/api/v1/nodes/mill-a1', { spec: { unschedulable: null } }, mergePatch)
   })
 
@@ -201,43 +203,45 @@ describe('workload controllers', () => {
         .collection(appsResource('replicasets'))
         .list('kube-system')
         .filter(({ metadata }) => metadata.ownerReferences?.some(owner => owner.name === name)).length
-    const before = new Set(listPods(name, 'kube-system').map(({ metadata }) => metadata.name))
-    const [count, first] = [countReplicaSets(), revision()]
+    const oldPodNames = new Set(listPods(name, 'kube-system').map(({ metadata }) => metadata.name))
+    const [initialCount, initialRevision] = [countReplicaSets(), revision()]
     const template = (time: string | null) => ({
       spec: { template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': time } } } },
     })
-    const path = `${apps}/kube-system/deployments/${name}`
+    const path = `${appsPath}/kube-system/deployments/${name}`
     const restarted = await cluster.send('PATCH', path, template('2026-01-01T00:00:00Z'), mergePatch)
     expect(restarted.status).toBe(200)
     const countOldPods = () =>
-      listPods(name, 'kube-system').filter(({ metadata }) => before.has(metadata.name)).length
+      listPods(name, 'kube-system').filter(({ metadata }) => oldPodNames.has(metadata.name)).length
     await expect.poll(countOldPods, { timeout: 60_000 }).toBe(0)
     await expect.poll(() => countReadyPods(name, 'kube-system'), pollOptions).toBe(2)
-    expect([countReplicaSets(), revision()]).toEqual([count + 1, first + 1])
+    expect([countReplicaSets(), revision()]).toEqual([initialCount + 1, initialRevision + 1])
     await cluster.send('PATCH', path, template(null), mergePatch)
-    await expect.poll(revision, pollOptions).toBe(first + 2)
-    expect(countReplicaSets()).toBe(count + 1)
+    await expect.poll(revision, pollOptions).toBe(initialRevision + 2)
+    expect(countReplicaSets()).toBe(initialCount + 1)
   }, 120_000)
 
   it('replaces a deleted Pod', async () => {
     await expect.poll(() => countReadyPods('web'), { timeout: 60_000 }).toBe(6)
     const [pod] = listPods('web')
-    const response = await cluster.send('DELETE', `${shop}/pods/${pod?.metadata.name}`)
+    const response = await cluster.send('DELETE', `${shopPath}/pods/${pod?.metadata.name}`)
     expect(response.body.metadata.deletionTimestamp).toEqual(expect.any(String))
     await expect.poll(() => find(coreResource('pods'), pod?.metadata.name ?? ''), pollOptions).toBeNull()
     await expect.poll(() => countReadyPods('web'), pollOptions).toBe(6)
   }, 90_000)
 
   it('scales a StatefulSet at the highest ordinal', async () => {
-    const [set] = cluster.store.collection(appsResource('statefulsets')).list('shop')
-    const name = set?.metadata.name ?? ''
-    const replicas = Number(at(set, 'spec', 'replicas'))
-    const path = `${apps}/shop/statefulsets/${name}`
+    const [statefulSet] = cluster.store.collection(appsResource('statefulsets')).list('shop')
+    const name = statefulSet?.metadata.name ?? ''
+    const replicas = Number(at(statefulSet, 'spec', 'replicas'))
+    const path = `${appsPath}/shop/statefulsets/${name}`
     await cluster.send('PATCH', path, { spec: { replicas: replicas + 1 } }, mergePatch)
-    const last = () => find(coreResource('pods'), `${name}-${replicas}`)
-    await expect.poll(() => last() !== null && isReady(last() as KubeObject), pollOptions).toBe(true)
+    const getLastPod = () => find(coreResource('pods'), `${name}-${replicas}`)
+    await expect
+      .poll(() => getLastPod() !== null && isReady(getLastPod() as KubeObject), pollOptions)
+      .toBe(true)
     await cluster.send('PATCH', path, { spec: { replicas } }, mergePatch)
-    await expect.poll(last, pollOptions).toBeNull()
+    await expect.poll(getLastPod, pollOptions).toBeNull()
   })
 
   it('runs a Job to completion unless it is suspended', async () => {
@@ -255,23 +259,23 @@ describe('workload controllers', () => {
         },
       },
     })
-    const jobs = '/apis/batch/v1/namespaces/platform/jobs'
-    const batch = { group: 'batch', resource: 'jobs' }
-    const activeJob = await create(jobs, job('active', {}))
+    const jobsPath = '/apis/batch/v1/namespaces/platform/jobs'
+    const jobsResource = { group: 'batch', resource: 'jobs' }
+    const activeJob = await create(jobsPath, job('active', {}))
     expect(at(activeJob, 'spec', 'selector', 'matchLabels')).toEqual({
       'batch.kubernetes.io/controller-uid': activeJob.metadata.uid,
     })
-    await create(jobs, job('suspended', { suspend: true }))
-    const status = (name: string) => () => find(batch, name, 'platform')?.status
+    await create(jobsPath, job('suspended', { suspend: true }))
+    const status = (name: string) => () => find(jobsResource, name, 'platform')?.status
     await expect
       .poll(status('active'), pollOptions)
       .toMatchObject({ succeeded: 1, completionTime: expect.any(String) })
     expect(status('suspended')()).toMatchObject({ conditions: [{ type: 'Suspended', status: 'True' }] })
-    await cluster.send('PATCH', `${jobs}/suspended`, { spec: { suspend: false } }, mergePatch)
+    await cluster.send('PATCH', `${jobsPath}/suspended`, { spec: { suspend: false } }, mergePatch)
     await expect.poll(status('suspended'), pollOptions).toMatchObject({ succeeded: 1 })
     // Deleting a Job orphans its Pods by default.
-    await cluster.send('DELETE', `${jobs}/active`)
-    await expect.poll(() => find(batch, 'active', 'platform'), pollOptions).toBeNull()
+    await cluster.send('DELETE', `${jobsPath}/active`)
+    await expect.poll(() => find(jobsResource, 'active', 'platform'), pollOptions).toBeNull()
     const orphanedPods = cluster.store
       .collection(coreResource('pods'))
       .list('platform')
@@ -291,7 +295,7 @@ it('protects a PVC that is in use, then deletes it with its volume', async () =>
   await cluster.send('DELETE', '/api/v1/namespaces/payments/persistentvolumeclaims/data-ledger-0')
   await new Promise(resolve => setTimeout(resolve, 400))
   expect(claim()?.metadata.finalizers).toEqual(['kubernetes.io/pvc-protection'])
-  await cluster.send('DELETE', `${apps}/payments/statefulsets/ledger`)
+  await cluster.send('DELETE', `${appsPath}/payments/statefulsets/ledger`)
   await expect
     .poll(() => [claim(), find(coreResource('persistentvolumes'), volume, '')], pollOptions)
     .toEqual([null, null])

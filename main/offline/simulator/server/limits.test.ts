@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { apps, setUpWritableCluster, shop } from '#test/support/simulator/writes.ts'
+import { appsPath, setUpWritableCluster, shopPath } from '#test/support/simulator/writes.ts'
 
 const cluster = setUpWritableCluster()
 const labels = { app: 'load-test', team: 'load-test' }
@@ -11,11 +11,11 @@ it('accepts huge grace periods and token lifetimes', async () => {
     .list('shop')
     .filter(pod => (pod as { readonly status?: { readonly phase?: string } }).status?.phase === 'Running')
   const [pod] = pods
-  const deleted = await cluster.send('DELETE', `${shop}/pods/${pod?.metadata.name}`, {
+  const deleted = await cluster.send('DELETE', `${shopPath}/pods/${pod?.metadata.name}`, {
     gracePeriodSeconds: 1e15,
   })
   expect(deleted.status, JSON.stringify(deleted.body)).toBe(200)
-  const token = await cluster.send('POST', `${shop}/serviceaccounts/default/token`, {
+  const token = await cluster.send('POST', `${shopPath}/serviceaccounts/default/token`, {
     apiVersion: 'authentication.k8s.io/v1',
     kind: 'TokenRequest',
     spec: { expirationSeconds: 1e18 },
@@ -26,7 +26,7 @@ it('accepts huge grace periods and token lifetimes', async () => {
 it.each(['replicasets', 'statefulsets'])(
   'caps the number of Pods for %s',
   async resource => {
-    const created = await cluster.send('POST', `${apps}/shop/${resource}`, {
+    const created = await cluster.send('POST', `${appsPath}/shop/${resource}`, {
       apiVersion: 'apps/v1',
       kind: resource === 'replicasets' ? 'ReplicaSet' : 'StatefulSet',
       metadata: { name: resource, labels: { team: 'load-test' } },
@@ -41,12 +41,12 @@ it.each(['replicasets', 'statefulsets'])(
       },
     })
     expect(created.status, JSON.stringify(created.body)).toBe(201)
-    const count = () =>
+    const countPods = () =>
       cluster.store
         .collection({ group: '', resource: 'pods' })
         .list('shop')
         .filter(({ metadata }) => metadata.labels?.workload === resource).length
-    await expect.poll(count, { timeout: 80_000 }).toBe(500)
+    await expect.poll(countPods, { timeout: 80_000 }).toBe(500)
   },
   30_000,
 )

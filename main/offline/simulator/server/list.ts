@@ -41,11 +41,11 @@ interface Cursor {
 export function listPage(request: ListRequest): ListPage {
   const { matches, query } = request
   const cursor = decodeToken(query.get('continue') ?? '')
-  const { objects, version } = cursor === null ? startList(request) : resume(request, cursor)
+  const { objects, version } = cursor === null ? startList(request) : resumeList(request, cursor)
   const after = cursor?.after ?? ''
-  const rest = after === '' ? objects : objects.slice(firstAfter(objects, after))
+  const rest = after === '' ? objects : objects.slice(findIndexAfter(objects, after))
   const limit = readCount(query, 'limit') ?? 0
-  const matching = matches === null ? rest : firstMatching(rest, matches, limit)
+  const matching = matches === null ? rest : takeMatching(rest, matches, limit)
   if (limit === 0 || matching.length <= limit)
     return { objects: matching, version, token: '', remaining: null }
   const last = matching[limit - 1]
@@ -58,7 +58,7 @@ export function listPage(request: ListRequest): ListPage {
 }
 
 /** Stops after `limit + 1` matches, which is enough to detect another page. A limit of 0 means no limit. */
-function firstMatching(
+function takeMatching(
   objects: readonly StoredObject[],
   matches: ObjectPredicate,
   limit: number,
@@ -91,7 +91,7 @@ function startList({ collection, namespace, query, version }: ListRequest): List
   return { objects, version: requested }
 }
 
-function resume({ collection, namespace, version }: ListRequest, cursor: Cursor): ListState {
+function resumeList({ collection, namespace, version }: ListRequest, cursor: Cursor): ListState {
   // Version -1 comes from an expired-token error, and continues the list at the current version.
   if (cursor.version < 0) return { objects: collection.listStored(namespace), version }
   const objects = collection.listStoredAt(cursor.version, namespace)
@@ -99,7 +99,7 @@ function resume({ collection, namespace, version }: ListRequest, cursor: Cursor)
   return { objects, version: cursor.version }
 }
 
-function firstAfter(objects: readonly StoredObject[], key: string): number {
+function findIndexAfter(objects: readonly StoredObject[], key: string): number {
   return bisect(objects.length, index => objects[index] === undefined || keyOf(objects[index]) > key)
 }
 
@@ -135,7 +135,7 @@ export function* serializeList(
     ...(page.remaining === null ? {} : { remainingItemCount: page.remaining }),
   }
   const columnDefinitions = format.kind === 'table' ? resource.columns : undefined
-  const head = { ...listHead(format, resource), metadata, columnDefinitions }
+  const head = { ...getListTypeMeta(format, resource), metadata, columnDefinitions }
   if (format.kind === 'table' && page.objects.length === 0 && isDefaultTable(resource)) {
     yield JSON.stringify({ ...head, rows: null })
     return
@@ -155,7 +155,7 @@ export function* serializeList(
   yield `${chunk}]}`
 }
 
-function listHead(format: ResponseFormat, { group, version, kind }: ServedResource): object {
+function getListTypeMeta(format: ResponseFormat, { group, version, kind }: ServedResource): object {
   switch (format.kind) {
     case 'object':
       return { kind: `${kind}List`, apiVersion: group === '' ? version : `${group}/${version}` }

@@ -119,8 +119,8 @@ function selectContainer({ metadata, spec }: KubeObject, requested: string): str
   const names = containerNames(containers)
   const initNames = containerNames(initContainers)
   if (requested === '') {
-    const [only] = names
-    if (names.length === 1 && only !== undefined) return only
+    const [firstName] = names
+    if (names.length === 1 && firstName !== undefined) return firstName
     const containerHint = names.length === 0 ? '' : `, choose one of: [${names.join(' ')}]`
     const initHint = initNames.length === 0 ? '' : ` or one of the init containers: [${initNames.join(' ')}]`
     throw badRequest(`a container name must be specified for pod ${metadata.name}${containerHint}${initHint}`)
@@ -132,10 +132,10 @@ function selectContainer({ metadata, spec }: KubeObject, requested: string): str
 /** Finds the status of a regular, init or ephemeral container. */
 export function containerStatusOf({ status }: KubeObject, container: string): Fields {
   const { containerStatuses, initContainerStatuses, ephemeralContainerStatuses } = fieldsOf(status)
-  const all = [containerStatuses, initContainerStatuses, ephemeralContainerStatuses].flatMap(list =>
+  const statuses = [containerStatuses, initContainerStatuses, ephemeralContainerStatuses].flatMap(list =>
     objectsAt(list),
   )
-  return all.find(({ name }) => name === container) ?? {}
+  return statuses.find(({ name }) => name === container) ?? {}
 }
 
 /** @throws StatusError 400 if the container has not started, or has no previous run when one is requested */

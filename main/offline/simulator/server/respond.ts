@@ -121,13 +121,13 @@ const maxTotalLength = 4 * 1024
 const maxWarningLength = 256
 
 function formatWarningHeaders(warnings: readonly string[]): readonly string[] {
-  const total = warnings.reduce((sum, warning) => sum + warning.length, 0)
+  const totalLength = warnings.reduce((sum, warning) => sum + warning.length, 0)
   const headers: string[] = []
-  let used = 0
+  let usedLength = 0
   for (const warning of warnings) {
-    const text = total > maxTotalLength ? warning.slice(0, maxWarningLength) : warning
-    used += text.length
-    if (used > maxTotalLength) break
+    const text = totalLength > maxTotalLength ? warning.slice(0, maxWarningLength) : warning
+    usedLength += text.length
+    if (usedLength > maxTotalLength) break
     headers.push(`299 - "${escapeHeaderText(text)}"`)
   }
   return headers

@@ -69,6 +69,6 @@ function parseApiRoute(group: string, [version, ...rest]: readonly string[]): Ro
   return { kind: 'resource', group, version, namespace, resource, name, subresource: remaining.join('/') }
 }
 
-function isNamespaceSubresource(group: string, length: number, third: string): boolean {
-  return group === '' && length === 3 && namespaceSubresources.has(third)
+function isNamespaceSubresource(group: string, segmentCount: number, segment: string): boolean {
+  return group === '' && segmentCount === 3 && namespaceSubresources.has(segment)
 }

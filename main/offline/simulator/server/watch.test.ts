@@ -27,8 +27,11 @@ describe('watches', () => {
       ['MODIFIED', 'one', '104'],
       ['DELETED', 'two', '106'],
     ])
-    const periodic = (await watch.waitForLines(6))[5]
-    expect([periodic?.type, periodic?.object.metadata]).toEqual(['BOOKMARK', { resourceVersion: '106' }])
+    const periodicBookmark = (await watch.waitForLines(6))[5]
+    expect([periodicBookmark?.type, periodicBookmark?.object.metadata]).toEqual([
+      'BOOKMARK',
+      { resourceVersion: '106' },
+    ])
     watch.abort()
     await watch.ended
   })
@@ -149,21 +152,21 @@ describe('watches', () => {
     await watch.waitForLines(1)
     fixture.store.put(pods, pod('late', 'many'))
     const lines = await watch.waitForLines(3002)
-    const end = lines.findIndex(({ type }) => type === 'BOOKMARK')
-    const late = lines.findIndex(({ object }) => object.metadata.name === 'late')
-    expect(end).toBe(3000)
-    expect(late).toBeGreaterThan(end)
+    const bookmarkIndex = lines.findIndex(({ type }) => type === 'BOOKMARK')
+    const latePodIndex = lines.findIndex(({ object }) => object.metadata.name === 'late')
+    expect(bookmarkIndex).toBe(3000)
+    expect(latePodIndex).toBeGreaterThan(bookmarkIndex)
     watch.abort()
     await watch.ended
   })
 
   it('end on timeout or when the server closes', async () => {
-    const timed = openWatch(fixture.socket, '/api/v1/pods?watch=1&resourceVersion=103&timeoutSeconds=1')
-    const open = openWatch(fixture.socket, `/api/v1/pods?${watchListQuery}`)
-    await timed.ended
-    await open.waitForLines(1)
+    const timedWatch = openWatch(fixture.socket, '/api/v1/pods?watch=1&resourceVersion=103&timeoutSeconds=1')
+    const untimedWatch = openWatch(fixture.socket, `/api/v1/pods?${watchListQuery}`)
+    await timedWatch.ended
+    await untimedWatch.waitForLines(1)
     expect(fixture.server.stats()).toEqual({ watches: 1 })
     await fixture.server.close()
-    await open.ended
+    await untimedWatch.ended
   })
 })

@@ -40,9 +40,9 @@ export class WatchStream {
   readonly #response: ServerResponse
   readonly #timers = new Set<Timer>()
   #unsubscribe: () => void = () => undefined
-  #pending = ''
+  #buffer = ''
   #isFlushScheduled = false
-  #isFirst = true
+  #isFirstEvent = true
   /** Changes received while the initial objects are still being sent. */
   #queuedChanges: Change[] | null = null
   #isClosed = false
@@ -110,7 +110,7 @@ export class WatchStream {
     const canSendAsStored = matches === null && format.kind === 'object' && !resource.isCustom
     this.#queuedChanges = []
     const version = this.#request.version()
-    let unsent = 0
+    let unsentCount = 0
     for (const stored of collection.listStored(namespace)) {
       if (canSendAsStored && stored instanceof PackedObject) this.#writeLine('ADDED', stored.json())
       else {
@@ -118,8 +118,8 @@ export class WatchStream {
         if (matches !== null && !matches(object)) continue
         this.#sendEvent('ADDED', object)
       }
-      if (++unsent < batchSize) continue
-      unsent = 0
+      if (++unsentCount < batchSize) continue
+      unsentCount = 0
       this.#flush()
       await this.#waitForDrain()
       if (this.#isClosed) return
@@ -175,14 +175,14 @@ export class WatchStream {
 
   #sendEvent(type: string, object: KubeObject): void {
     const { format, resource, clock } = this.#request
-    const columns = this.#isFirst ? resource.columns : null
-    this.#isFirst = false
-    const served = formatObject(format, resource, atVersion(object, resource), clock.now(), columns)
-    this.#writeLine(type, JSON.stringify(served))
+    const columns = this.#isFirstEvent ? resource.columns : null
+    this.#isFirstEvent = false
+    const formatted = formatObject(format, resource, atVersion(object, resource), clock.now(), columns)
+    this.#writeLine(type, JSON.stringify(formatted))
   }
 
   #writeLine(type: string, json: string): void {
-    this.#pending += `{"type":"${type}","object":${json}}\n`
+    this.#buffer += `{"type":"${type}","object":${json}}\n`
     if (this.#isFlushScheduled) return
     this.#isFlushScheduled = true
     setImmediate(() => {
@@ -192,9 +192,9 @@ export class WatchStream {
   }
 
   #flush(): void {
-    if (this.#isClosed || this.#pending === '') return
-    const text = this.#pending
-    this.#pending = ''
+    if (this.#isClosed || this.#buffer === '') return
+    const text = this.#buffer
+    this.#buffer = ''
     this.#response.write(text)
     if (this.#response.writableLength > backlogLimit) {
       this.#release()
@@ -215,8 +215,8 @@ export class WatchStream {
     })
   }
 
-  #schedule(milliseconds: number, run: () => void): void {
-    const timer = this.#request.clock.after(milliseconds, () => {
+  #schedule(delayMs: number, run: () => void): void {
+    const timer = this.#request.clock.after(delayMs, () => {
       this.#timers.delete(timer)
       run()
     })

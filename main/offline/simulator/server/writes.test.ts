@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { openWatch } from '#test/support/simulator/client.ts'
-import { apps, configMap, setUpWritableCluster, shop } from '#test/support/simulator/writes.ts'
+import { appsPath, configMap, setUpWritableCluster, shopPath } from '#test/support/simulator/writes.ts'
 
 const cluster = setUpWritableCluster()
 const mergePatch = 'application/merge-patch+json'
@@ -11,19 +11,19 @@ describe('create and update', () => {
   it('stores the object with a UID and notifies watchers', async () => {
     const watch = openWatch(
       cluster.socket,
-      `${shop}/configmaps?watch=1&resourceVersion=${cluster.store.version}`,
+      `${shopPath}/configmaps?watch=1&resourceVersion=${cluster.store.version}`,
     )
-    const created = await cluster.send('POST', `${shop}/configmaps`, configMap('stored'))
+    const created = await cluster.send('POST', `${shopPath}/configmaps`, configMap('stored'))
     expect(created.status, JSON.stringify(created.body)).toBe(201)
     expect(created.body.metadata).toMatchObject({
       namespace: 'shop',
       uid: expect.stringMatching(/^[0-9a-f-]{36}$/),
       creationTimestamp: expect.stringMatching(/Z$/),
     })
-    const read = await cluster.send('GET', `${shop}/configmaps/stored`)
+    const read = await cluster.send('GET', `${shopPath}/configmaps/stored`)
     expect(read.body).toEqual(created.body)
-    await cluster.send('PATCH', `${shop}/configmaps/stored`, { data: { c: 'd' } }, mergePatch)
-    await cluster.send('DELETE', `${shop}/configmaps/stored`)
+    await cluster.send('PATCH', `${shopPath}/configmaps/stored`, { data: { c: 'd' } }, mergePatch)
+    await cluster.send('DELETE', `${shopPath}/configmaps/stored`)
     const result = await watch.waitForLines(3)
     watch.abort()
     await watch.ended
@@ -32,15 +32,23 @@ describe('create and update', () => {
   })
 
   it('keeps the resource version on a no-op update', async () => {
-    const created = await cluster.send('POST', `${shop}/configmaps`, configMap('same'))
-    const same = await cluster.send('PATCH', `${shop}/configmaps/same`, { data: { a: 'b' } }, mergePatch)
-    expect(same.body.metadata.resourceVersion).toBe(created.body.metadata.resourceVersion)
+    const created = await cluster.send('POST', `${shopPath}/configmaps`, configMap('same'))
+    const noOpPatch = await cluster.send(
+      'PATCH',
+      `${shopPath}/configmaps/same`,
+      { data: { a: 'b' } },
+      mergePatch,
+    )
+    expect(noOpPatch.body.metadata.resourceVersion).toBe(created.body.metadata.resourceVersion)
   })
 
   it('rejects a stale resource version', async () => {
-    const created = await cluster.send('POST', `${shop}/configmaps`, configMap('raced'))
-    await cluster.send('PATCH', `${shop}/configmaps/raced`, { data: { x: '1' } }, mergePatch)
-    const stale = await cluster.send('PUT', `${shop}/configmaps/raced`, { ...created.body, data: { y: '2' } })
+    const created = await cluster.send('POST', `${shopPath}/configmaps`, configMap('raced'))
+    await cluster.send('PATCH', `${shopPath}/configmaps/raced`, { data: { x: '1' } }, mergePatch)
+    const stale = await cluster.send('PUT', `${shopPath}/configmaps/raced`, {
+      ...created.body,
+      data: { y: '2' },
+    })
     expect([stale.status, stale.body.message]).toEqual([
       409,
       'Operation cannot be fulfilled on configmaps "raced": the object has been modified; please apply your changes to the latest version and try again',
@@ -50,12 +58,12 @@ describe('create and update', () => {
 
   it('rejects a create that sets resourceVersion', async () => {
     const body = configMap('versioned', { resourceVersion: '7' })
-    expect((await cluster.send('POST', `${shop}/configmaps`, body)).status).toBe(500)
+    expect((await cluster.send('POST', `${shopPath}/configmaps`, body)).status).toBe(500)
   })
 
   it('stores nothing on a dry run', async () => {
     const before = cluster.store.version
-    await cluster.send('POST', `${shop}/configmaps?dryRun=All`, configMap('dry-run'))
+    await cluster.send('POST', `${shopPath}/configmaps?dryRun=All`, configMap('dry-run'))
     expect(cluster.store.version).toBe(before)
   })
 
@@ -64,7 +72,7 @@ describe('create and update', () => {
     const patch = { spec: { template: { spec: { containers: [{ name: 'web', image }] } } } }
     const type = 'application/strategic-merge-patch+json'
     const before = cluster.store.version
-    const rejected = await cluster.send('PATCH', `${apps}/shop/deployments/web`, patch, type)
+    const rejected = await cluster.send('PATCH', `${appsPath}/shop/deployments/web`, patch, type)
     expect([rejected.status, rejected.body.message]).toEqual([
       403,
       expect.stringContaining('denied the request'),
@@ -73,7 +81,7 @@ describe('create and update', () => {
   })
 
   it('increments the generation for spec changes but not status changes', async () => {
-    const path = `${apps}/shop/deployments/cart`
+    const path = `${appsPath}/shop/deployments/cart`
     const before = (await cluster.send('GET', path)).body.metadata.generation ?? 0
     const specUpdate = await cluster.send('PATCH', path, { spec: { minReadySeconds: 1 } }, mergePatch)
     expect(specUpdate.body.metadata.generation).toBe(before + 1)
@@ -91,22 +99,22 @@ describe('delete', () => {
   const withFinalizer = (name: string) => configMap(name, { finalizers: ['example.com/wait'] })
 
   it('waits until the last finalizer is removed', async () => {
-    await cluster.send('POST', `${shop}/configmaps`, withFinalizer('terminating'))
-    const path = `${shop}/configmaps/terminating`
+    await cluster.send('POST', `${shopPath}/configmaps`, withFinalizer('terminating'))
+    const path = `${shopPath}/configmaps/terminating`
     const deleted = await cluster.send('DELETE', path)
     expect([deleted.status, deleted.body.metadata]).toMatchObject([
       200,
       { deletionTimestamp: expect.any(String), deletionGracePeriodSeconds: 0 },
     ])
-    const added = await cluster.send('PATCH', path, { metadata: { labels: { app: 'web' } } }, mergePatch)
-    expect(added.status).toBe(200)
+    const labelPatch = await cluster.send('PATCH', path, { metadata: { labels: { app: 'web' } } }, mergePatch)
+    expect(labelPatch.status).toBe(200)
     await cluster.send('PATCH', path, { metadata: { finalizers: null } }, mergePatch)
     expect((await cluster.send('GET', path)).status).toBe(404)
   })
 
   it('rejects failed UID and resourceVersion preconditions', async () => {
-    await cluster.send('POST', `${shop}/configmaps`, configMap('guarded'))
-    const path = `${shop}/configmaps/guarded`
+    await cluster.send('POST', `${shopPath}/configmaps`, configMap('guarded'))
+    const path = `${shopPath}/configmaps/guarded`
     const wrongUid = await cluster.send('DELETE', path, { preconditions: { uid: 'other' } })
     const stale = await cluster.send('DELETE', path, { preconditions: { resourceVersion: '1' } })
     expect([wrongUid.status, stale.status]).toEqual([409, 409])
@@ -115,8 +123,12 @@ describe('delete', () => {
 
   it('deletes the objects that match a label selector', async () => {
     for (const name of ['config-1', 'config-2', 'config-3'])
-      await cluster.send('POST', `${shop}/configmaps`, configMap(name, { labels: { index: name.slice(-1) } }))
-    const list = await cluster.send('DELETE', `${shop}/configmaps?labelSelector=index+in+(1,2)`)
+      await cluster.send(
+        'POST',
+        `${shopPath}/configmaps`,
+        configMap(name, { labels: { index: name.slice(-1) } }),
+      )
+    const list = await cluster.send('DELETE', `${shopPath}/configmaps?labelSelector=index+in+(1,2)`)
     expect((list.body.items as readonly unknown[]).length).toBe(2)
     const remaining = ['config-1', 'config-2', 'config-3'].filter(
       name => cluster.store.get(configMaps, 'shop', name) !== null,
@@ -126,13 +138,13 @@ describe('delete', () => {
 
   it('rejects propagationPolicy combined with orphanDependents', async () => {
     const body = { propagationPolicy: 'Orphan', orphanDependents: true }
-    expect((await cluster.send('DELETE', `${shop}/configmaps/raced`, body)).status).toBe(422)
+    expect((await cluster.send('DELETE', `${shopPath}/configmaps/raced`, body)).status).toBe(422)
   })
 })
 
 describe('subresources', () => {
   it('reads and writes the scale subresource', async () => {
-    const path = `${apps}/platform/deployments/image-verifier/scale`
+    const path = `${appsPath}/platform/deployments/image-verifier/scale`
     const before = await cluster.send('GET', path)
     expect(before.body.kind).toBe('Scale')
     const response = await cluster.send('PUT', path, { ...before.body, spec: { replicas: 3 } })
@@ -144,7 +156,7 @@ describe('subresources', () => {
   })
 
   it('issues a token that is marked as simulated', async () => {
-    const path = `${shop}/serviceaccounts/default/token`
+    const path = `${shopPath}/serviceaccounts/default/token`
     const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec: { audiences: ['x'] } }
     const response = await cluster.send('POST', path, body)
     expect([response.status, response.body.status]).toMatchObject([
@@ -168,7 +180,7 @@ describe('subresources', () => {
     expect((await cluster.send('POST', pdbsPath, pdb)).status).toBe(201)
     await cluster.send(
       'PATCH',
-      `${shop}/pods/${name}`,
+      `${shopPath}/pods/${name}`,
       { metadata: { labels: { pdb: 'strict' } } },
       mergePatch,
     )
@@ -182,7 +194,7 @@ describe('subresources', () => {
       .list('shop')
       .filter(({ metadata }) => metadata.name !== 'strict')
     for (const { metadata } of samplePdbs) await cluster.send('DELETE', `${pdbsPath}/${metadata.name}`)
-    const rejected = await cluster.send('POST', `${shop}/pods/${name}/eviction`, eviction)
+    const rejected = await cluster.send('POST', `${shopPath}/pods/${name}/eviction`, eviction)
     expect([rejected.status, rejected.body.message, rejected.body.details]).toEqual([
       429,
       "Cannot evict pod as it would violate the pod's disruption budget.",
@@ -196,36 +208,41 @@ describe('subresources', () => {
       },
     ])
     await cluster.send('DELETE', `${pdbsPath}/strict`)
-    expect((await cluster.send('POST', `${shop}/pods/${name}/eviction`, eviction)).status).toBe(201)
+    expect((await cluster.send('POST', `${shopPath}/pods/${name}/eviction`, eviction)).status).toBe(201)
     const getPod = () => cluster.store.get({ group: '', resource: 'pods' }, 'shop', name)
     await expect.poll(getPod).toBeNull()
   })
 })
 
 describe('server-side apply', () => {
-  const apply = 'application/apply-patch+yaml'
-  const path = `${shop}/configmaps/applied`
+  const applyPatch = 'application/apply-patch+yaml'
+  const path = `${shopPath}/configmaps/applied`
   const yaml = (data: string) =>
     `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: applied\n# a YAML comment\ndata:\n  ${data}\n`
 
   it('creates a missing object and preserves unspecified fields', async () => {
-    const created = await cluster.send('PATCH', `${path}?fieldManager=one`, yaml('a: "1"'), apply)
+    const created = await cluster.send('PATCH', `${path}?fieldManager=one`, yaml('a: "1"'), applyPatch)
     expect([created.status, created.body.data], JSON.stringify(created.body)).toEqual([201, { a: '1' }])
     const patched = await cluster.send('PATCH', path, { data: { b: '2' } }, mergePatch)
     expect(patched.body.data).toEqual({ a: '1', b: '2' })
-    const second = await cluster.send('PATCH', `${path}?fieldManager=one`, yaml('a: "3"'), apply)
+    const second = await cluster.send('PATCH', `${path}?fieldManager=one`, yaml('a: "3"'), applyPatch)
     expect([second.status, second.body.data]).toEqual([200, { a: '3', b: '2' }])
   })
 
   it('requires a field manager, valid YAML and no managedFields', async () => {
-    const withoutManager = await cluster.send('PATCH', path, yaml('a: "1"'), apply)
-    const broken = await cluster.send('PATCH', `${path}?fieldManager=one`, 'a: [', apply)
-    const owned = {
+    const withoutManager = await cluster.send('PATCH', path, yaml('a: "1"'), applyPatch)
+    const invalidYaml = await cluster.send('PATCH', `${path}?fieldManager=one`, 'a: [', applyPatch)
+    const bodyWithManagedFields = {
       ...configMap('applied'),
       metadata: { name: 'applied', managedFields: [{ manager: 'x' }] },
     }
-    const managed = await cluster.send('PATCH', `${path}?fieldManager=one`, owned, apply)
-    expect([withoutManager.status, broken.status, managed.status]).toEqual([422, 400, 400])
+    const withManagedFields = await cluster.send(
+      'PATCH',
+      `${path}?fieldManager=one`,
+      bodyWithManagedFields,
+      applyPatch,
+    )
+    expect([withoutManager.status, invalidYaml.status, withManagedFields.status]).toEqual([422, 400, 400])
   })
 
   it('rejects force for other patch types', async () => {

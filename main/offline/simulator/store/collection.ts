@@ -60,7 +60,7 @@ export class Collection {
   listStored(namespace = ''): StoredObject[] {
     const ordered = this.#getSortedEntries()
     const prefix = objectKey(namespace, '')
-    const start = namespace === '' ? 0 : firstAtOrAfter(ordered, prefix)
+    const start = namespace === '' ? 0 : lowerBound(ordered, prefix)
     const objects: StoredObject[] = []
     for (let index = start; index < ordered.length; index++) {
       const entry = ordered[index]
@@ -160,6 +160,6 @@ export class Collection {
   }
 }
 
-function firstAtOrAfter(ordered: readonly Entry[], key: string): number {
+function lowerBound(ordered: readonly Entry[], key: string): number {
   return bisect(ordered.length, index => (ordered[index]?.key ?? '') >= key)
 }

@@ -106,22 +106,22 @@ function formatQuota(quota: KubeObject): readonly [string, string] {
 export const printEventRow: Printer = (event, now) => {
   const series = at(event, 'series')
   const eventTime = at(event, 'eventTime')
-  const first = ageCell(at(event, 'firstTimestamp') ?? eventTime, now)
+  const firstAge = ageCell(at(event, 'firstTimestamp') ?? eventTime, now)
   const lastSeen = at(event, 'lastTimestamp')
-  const last = lastSeen === undefined || lastSeen === null ? first : ageCell(lastSeen, now)
+  const lastAge = lastSeen === undefined || lastSeen === null ? firstAge : ageCell(lastSeen, now)
   const component = text(at(event, 'source', 'component'), text(at(event, 'reportingComponent')))
   const host = text(at(event, 'source', 'host'), text(at(event, 'reportingInstance')))
   const kind = text(at(event, 'involvedObject', 'kind')).toLowerCase()
   const name = text(at(event, 'involvedObject', 'name'))
   return [
-    series === undefined ? last : ageCell(at(series, 'lastObservedTime'), now),
+    series === undefined ? lastAge : ageCell(at(series, 'lastObservedTime'), now),
     text(at(event, 'type')),
     text(at(event, 'reason')),
     name === '' ? kind : `${kind}/${name}`,
     text(at(event, 'involvedObject', 'fieldPath')),
     host === '' ? component : `${component}, ${host}`,
     text(at(event, 'message')).trim(),
-    first,
+    firstAge,
     integer(at(series, 'count'), integer(at(event, 'count')) || 1),
     event.metadata.name ?? '',
   ]

@@ -11,17 +11,17 @@ function getLoadBalancerAddresses(object: KubeObject): string[] {
 }
 
 function formatExternalIps(service: KubeObject): string {
-  const external = listAt(service, 'spec', 'externalIPs').map(address => text(address))
+  const externalIps = listAt(service, 'spec', 'externalIPs').map(address => text(address))
   switch (at(service, 'spec', 'type')) {
     case 'ExternalName':
       return text(at(service, 'spec', 'externalName'))
     case 'LoadBalancer': {
-      const all = [...getLoadBalancerAddresses(service), ...external]
-      return all.length > 0 ? all.join(',') : '<pending>'
+      const addresses = [...getLoadBalancerAddresses(service), ...externalIps]
+      return addresses.length > 0 ? addresses.join(',') : '<pending>'
     }
     case 'ClusterIP':
     case 'NodePort':
-      return external.length > 0 ? external.join(',') : '<none>'
+      return externalIps.length > 0 ? externalIps.join(',') : '<none>'
     default:
       return '<unknown>'
   }
@@ -59,13 +59,13 @@ const printEndpointSlice: Printer = (object, now) => {
 }
 
 const printEndpoints: Printer = (object, now) => {
-  const all = listAt(object, 'subsets').flatMap(subset => {
+  const endpoints = listAt(object, 'subsets').flatMap(subset => {
     const addresses = listAt(subset, 'addresses').map(address => text(at(address, 'ip')))
     const ports = listAt(subset, 'ports').map(port => text(at(port, 'port')))
     if (ports.length === 0) return addresses
     return ports.flatMap(port => addresses.map(address => `${address}:${port}`))
   })
-  return [all.length === 0 ? '<none>' : joinTruncated(all, 3, ','), age(object, now)]
+  return [endpoints.length === 0 ? '<none>' : joinTruncated(endpoints, 3, ','), age(object, now)]
 }
 
 const printIngress: Printer = (object, now) => {

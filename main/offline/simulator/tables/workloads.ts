@@ -52,10 +52,10 @@ function formatJobCompletions(job: KubeObject): string {
 }
 
 function formatJobDuration(job: KubeObject, now: number): string {
-  const started = Date.parse(text(at(job, 'status', 'startTime')))
-  if (Number.isNaN(started)) return ''
-  const completed = Date.parse(text(at(job, 'status', 'completionTime')))
-  return formatAge((Number.isNaN(completed) ? now : completed) - started)
+  const startedAt = Date.parse(text(at(job, 'status', 'startTime')))
+  if (Number.isNaN(startedAt)) return ''
+  const completedAt = Date.parse(text(at(job, 'status', 'completionTime')))
+  return formatAge((Number.isNaN(completedAt) ? now : completedAt) - startedAt)
 }
 
 const printJob: Printer = (object, now) => [
@@ -68,14 +68,14 @@ const printJob: Printer = (object, now) => [
 ]
 
 const printCronJob: Printer = (object, now) => {
-  const last = at(object, 'status', 'lastScheduleTime')
+  const lastScheduleTime = at(object, 'status', 'lastScheduleTime')
   const job = at(object, 'spec', 'jobTemplate', 'spec')
   return [
     text(at(object, 'spec', 'schedule')),
     text(at(object, 'spec', 'timeZone'), '<none>'),
     booleanCell(at(object, 'spec', 'suspend')),
     listAt(object, 'status', 'active').length,
-    last === undefined ? '<none>' : ageCell(last, now),
+    lastScheduleTime === undefined ? '<none>' : ageCell(lastScheduleTime, now),
     age(object, now),
     ...containerCells(at(job, 'template')),
     selectorCell(at(job, 'selector')),

@@ -13,7 +13,8 @@ it.each([
   ['/', ['/backup.yaml', '/backups/', '/x']],
   ['/missing/x', []],
 ])('completes %s', async (input, expected) => {
-  for (const name of ['backup.yaml', 'backups/a.tar', 'backups/b.zip', 'x', '.hidden']) await folder.write(name, '')
+  for (const name of ['backup.yaml', 'backups/a.tar', 'backups/b.zip', 'x', '.hidden'])
+    await folder.write(name, '')
   const [prefix, suffixes] = [path.normalize(input), expected.map(path.normalize)]
   expect(await completePath(folder.path + prefix, '/home/user')).toEqual(
     suffixes.map(suffix => folder.path + suffix),

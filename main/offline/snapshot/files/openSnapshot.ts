@@ -80,7 +80,10 @@ export class OpenSnapshot {
   }
 
   #start(): Promise<void> {
-    this.#setState({ phase: 'reading', files: 0, objects: 0, bytes: 0, bytesTotal: null }, emptyReport)
+    this.#setState(
+      { phase: 'reading', fileCount: 0, objectCount: 0, bytes: 0, bytesTotal: null },
+      emptyReport,
+    )
     const ready = new Promise<void>((resolve, reject) => {
       this.#rejectReady = reject
       this.#run(resolve).catch((error: unknown) => this.#fail(unexpectedError(error, this.#options.name)))
@@ -130,10 +133,17 @@ export class OpenSnapshot {
         this.#setState({ phase: 'reading', ...message.progress }, this.#state)
         return
       case 'read': {
-        const { files, objects, kinds, includedKinds, latestTimestamp, report } = message
+        const {
+          files: fileCount,
+          objects: objectCount,
+          kinds: kindCount,
+          includedKinds,
+          latestTimestamp,
+          report,
+        } = message
         this.#isDamaged = message.isDamaged
         this.#setState(
-          { phase: 'ready', files, objects, kinds, resources: includedKinds, newest: latestTimestamp },
+          { phase: 'ready', fileCount, objectCount, kindCount, resources: includedKinds, latestTimestamp },
           report,
         )
         // The worker should keep the process alive only while it is loading.

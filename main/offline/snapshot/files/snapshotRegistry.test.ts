@@ -91,17 +91,17 @@ it('serves an open snapshot as a read-only API server', async () => {
     ),
   ])
   await ready
-  expect(statuses[0]).toEqual({ phase: 'reading', files: 0, objects: 0, bytes: 0, bytesTotal: null })
+  expect(statuses[0]).toEqual({ phase: 'reading', fileCount: 0, objectCount: 0, bytes: 0, bytesTotal: null })
   expect(registry.list.get()).toMatchObject([
     {
       context: id,
       status: {
         phase: 'ready',
-        files: 1,
-        objects: 2,
-        kinds: 2,
+        fileCount: 1,
+        objectCount: 2,
+        kindCount: 2,
         resources: ['/configmaps', 'shop.example/boxes'],
-        newest: 0,
+        latestTimestamp: 0,
       },
       problemCount: 1,
       problems: [{ file: expect.stringMatching(/d\.yaml$/), line: expect.any(Number) }],
@@ -159,7 +159,7 @@ it('cancels loading immediately on close', async () => {
   ready.catch(() => undefined)
   await new Promise<void>(resolve => {
     const unsubscribe = registry.list.subscribe(([snapshot]) => {
-      if (snapshot?.status.phase !== 'reading' || snapshot.status.objects === 0) return
+      if (snapshot?.status.phase !== 'reading' || snapshot.status.objectCount === 0) return
       unsubscribe()
       resolve()
     })
@@ -188,7 +188,7 @@ it('reports load errors and reloads on retry or reopen', async () => {
   await folder.write('a.yaml', configMapYaml('two'))
   registry.retry(id)
   await target.ready()
-  expect(getStatus(registry, id)).toMatchObject({ phase: 'ready', objects: 1 })
+  expect(getStatus(registry, id)).toMatchObject({ phase: 'ready', objectCount: 1 })
   registry.close(id)
   await rm(file)
   const reopened = await registry.target(id)

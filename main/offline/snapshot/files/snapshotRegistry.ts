@@ -144,7 +144,7 @@ export class SnapshotRegistry {
    */
   takenAt(context: ContextId): number | null {
     const status = this.#openSnapshots.get(context)?.state.status
-    return status?.phase === 'ready' ? status.newest : null
+    return status?.phase === 'ready' ? status.latestTimestamp : null
   }
 
   /** Stops loading or serving the snapshot immediately. */

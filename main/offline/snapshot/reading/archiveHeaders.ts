@@ -27,13 +27,13 @@ export class ForwardReader {
     this.#chunks = chunks
   }
 
-  has(offset: number, length: number): boolean {
+  isBuffered(offset: number, length: number): boolean {
     return offset + length <= this.start + this.buffer.length
   }
 
   /** Buffers the given range. Returns false if the stream ends first. */
   async load(offset: number, length: number): Promise<boolean> {
-    while (!this.has(offset, length)) {
+    while (!this.isBuffered(offset, length)) {
       const next = await this.#chunks.next()
       if (next.done === true) return false
       const remaining = this.buffer.subarray(Math.max(0, offset - this.start))
@@ -57,7 +57,7 @@ export async function* readTarHeaders(reader: ForwardReader): AsyncGenerator<rea
   const batch: TarHeader[] = []
   let extended: { readonly name?: string | undefined; readonly size?: string | undefined } | undefined
   for (let offset = 512; ; offset += 512) {
-    if (!reader.has(offset - 512, 512)) {
+    if (!reader.isBuffered(offset - 512, 512)) {
       yield batch.splice(0)
       if (!(await reader.load(offset - 512, 512))) return
     }
@@ -71,7 +71,7 @@ export async function* readTarHeaders(reader: ForwardReader): AsyncGenerator<rea
     batch.push({ name, size, offset, isFile: type === '0' && !name.endsWith('/') })
     if (type === 'L' || type === 'x') {
       if (size > 65_536) break
-      if (!reader.has(offset, size)) {
+      if (!reader.isBuffered(offset, size)) {
         yield batch.splice(0)
         if (!(await reader.load(offset, size))) return
       }
@@ -113,11 +113,11 @@ export async function* readZipHeaders(reader: ForwardReader): AsyncGenerator<rea
   const batch: Header[] = []
   let hasMore = true
   for (let offset = 0; ; ) {
-    if (hasMore && !reader.has(offset, maxZipHeaderBytes))
+    if (hasMore && !reader.isBuffered(offset, maxZipHeaderBytes))
       hasMore = await reader.load(offset, maxZipHeaderBytes)
     const { buffer } = reader
     const headerOffset = offset - reader.start
-    if (!reader.has(offset, 46) || buffer.readUInt32LE(headerOffset) !== 0x02014b50) break
+    if (!reader.isBuffered(offset, 46) || buffer.readUInt32LE(headerOffset) !== 0x02014b50) break
     const nameEnd = headerOffset + 46 + buffer.readUInt16LE(headerOffset + 28)
     const end = nameEnd + buffer.readUInt16LE(headerOffset + 30)
     offset += end - headerOffset + buffer.readUInt16LE(headerOffset + 32)

@@ -14,7 +14,7 @@ import { defaultLimits } from './limits.ts'
 
 const folder = setUpTempFolder()
 const limits = { ...defaultLimits, files: 6, expandedBytes: 1_000_000 }
-const objects = (count: number, prefix = 'n'): ArchiveFiles =>
+const manifestFiles = (count: number, prefix = 'n'): ArchiveFiles =>
   Object.fromEntries(
     Array.from({ length: count }, (_, index) => [`${prefix}${index}.yaml`, configMapYaml(`n${index}`)]),
   )
@@ -25,31 +25,34 @@ const formats = [
 ] as const
 const read = async (name: string, content: Uint8Array) =>
   folder.read([await folder.write(name, content)], limits)
-const rejected = (limit: string) => ({
+const rejectedFor = (limit: string) => ({
   objects: 0,
   problems: [expect.stringContaining(`Skipped because the snapshot's archives contain more than ${limit}`)],
 })
 
 it.each(formats)('rejects a %s with too many files before reading any', async (type, pack) => {
-  expect(await read(`a.${type}`, await pack(objects(6)))).toMatchObject({ objects: 6, problems: [] })
-  expect(await read(`a.${type}`, await pack(objects(7)))).toMatchObject(rejected('6 files'))
-  expect(await read(`a.${type}`, await pack(objects(7, 'long'.repeat(40))))).toMatchObject(
-    rejected('6 files'),
+  expect(await read(`a.${type}`, await pack(manifestFiles(6)))).toMatchObject({ objects: 6, problems: [] })
+  expect(await read(`a.${type}`, await pack(manifestFiles(7)))).toMatchObject(rejectedFor('6 files'))
+  expect(await read(`a.${type}`, await pack(manifestFiles(7, 'long'.repeat(40))))).toMatchObject(
+    rejectedFor('6 files'),
   )
 })
 
 it.each(formats)('counts the files of archives inside a %s', async (type, pack) => {
   for (const [innerType, packInner] of formats) {
-    const nested = async (count: number) =>
-      pack({ [`${'long'.repeat(40)}.${innerType}`]: await packInner(objects(count)), ...objects(1) })
-    expect(await read(`a.${type}`, await nested(4))).toMatchObject({ objects: 4, problems: [] })
-    expect(await read(`a.${type}`, await nested(5))).toMatchObject(rejected('6 files'))
+    const packNested = async (count: number) =>
+      pack({
+        [`${'long'.repeat(40)}.${innerType}`]: await packInner(manifestFiles(count)),
+        ...manifestFiles(1),
+      })
+    expect(await read(`a.${type}`, await packNested(4))).toMatchObject({ objects: 4, problems: [] })
+    expect(await read(`a.${type}`, await packNested(5))).toMatchObject(rejectedFor('6 files'))
   }
 })
 
 it('adds up the archives of a folder, and still reads its other files', async () => {
-  await folder.write('a.tar', await createTar(objects(4)))
-  await folder.write('b.zip', createZip(objects(4)))
+  await folder.write('a.tar', await createTar(manifestFiles(4)))
+  await folder.write('b.zip', createZip(manifestFiles(4)))
   await folder.write('c.yaml.gz', gzipSync(configMapYaml('c')))
   expect(await folder.read([folder.path], limits)).toMatchObject({
     objects: 1,
@@ -58,20 +61,20 @@ it('adds up the archives of a folder, and still reads its other files', async ()
 })
 
 it.each(formats)('does not count folders or the files of skipped archives in a %s', async (type, pack) => {
-  const inner = await createTar(objects(7))
+  const inner = await createTar(manifestFiles(7))
   const files = {
     'a/': '',
     '.git/a.tar': inner,
     'audit_logs/a.tar': inner,
-    'b.tar': await createTar(objects(3)),
+    'b.tar': await createTar(manifestFiles(3)),
   }
   expect(await read(`a.${type}`, await pack(files))).toMatchObject({ objects: 3, problems: [] })
 })
 
 it.each(formats)('counts the files of a large archive without an extension in a %s', async (type, pack) => {
-  const inner = await createTar({ ...objects(7), padding: Buffer.alloc(2 ** 20) })
+  const inner = await createTar({ ...manifestFiles(7), padding: Buffer.alloc(2 ** 20) })
   const file = await folder.write(`a.${type}`, await pack({ inner }))
-  expect(await folder.read([file], { ...defaultLimits, files: 6 })).toMatchObject(rejected('6 files'))
+  expect(await folder.read([file], { ...defaultLimits, files: 6 })).toMatchObject(rejectedFor('6 files'))
 })
 
 it.each([0, 100_000])('reports a wrong checksum for a zip entry with %i comment lines', async lines => {
@@ -84,7 +87,7 @@ it.each([0, 100_000])('reports a wrong checksum for a zip entry with %i comment 
 })
 
 it('suggests extracting a zip that uses bzip2', async () => {
-  const zip = createZip(objects(2))
+  const zip = createZip(manifestFiles(2))
   zip.writeUInt16LE(12, zip.indexOf('PK\x01\x02') + 10)
   expect(await read('a.zip', zip)).toMatchObject({
     objects: 1,
@@ -93,17 +96,17 @@ it('suggests extracting a zip that uses bzip2', async () => {
 })
 
 it('enforces the limits on a small nested archive without an extension', async () => {
-  expect((await read('a.tar', await createTar({ inner: await createTar(objects(7)) }))).problems).toEqual([
-    expect.stringContaining('more than 6 files. The rest were skipped.'),
-  ])
+  expect(
+    (await read('a.tar', await createTar({ inner: await createTar(manifestFiles(7)) }))).problems,
+  ).toEqual([expect.stringContaining('more than 6 files. The rest were skipped.')])
   const large = await createTgz({ 'a.bin': Buffer.alloc(2_000_000) })
   expect((await read('a.tar', await createTar({ inner: large }))).problems).toEqual([
     expect.stringContaining('GB. The rest was skipped.'),
   ])
 })
 
-const withContent = (name: string): ArchiveFiles => ({
-  ...objects(1),
+const oversizedFiles = (name: string): ArchiveFiles => ({
+  ...manifestFiles(1),
   [`a/${name}`]: Buffer.alloc(600_000, '\n'),
   [`b/${name}`]: Buffer.alloc(600_000, '\n'),
 })
@@ -114,21 +117,21 @@ it.each([
   ['a.yaml', createTar],
   ['pod/logs.txt', createZip],
 ])('rejects too much content in %s based on its declared size', async (name, pack) => {
-  expect(await read('a', await pack(withContent(name)))).toMatchObject(rejected('0 GB'))
+  expect(await read('a', await pack(oversizedFiles(name)))).toMatchObject(rejectedFor('0 GB'))
 })
 
 it.each([
   ['a.bin', createTar],
   ['a.log', createZip],
 ])('does not count the size of %s, which is never decompressed', async (name, pack) => {
-  expect(await read('a', await pack(withContent(name)))).toMatchObject({ objects: 1, problems: [] })
+  expect(await read('a', await pack(oversizedFiles(name)))).toMatchObject({ objects: 1, problems: [] })
 })
 
 it.each([
   ['tar', (bytes: Buffer) => bytes],
   ['tgz', gzipSync],
 ])('reports a %s truncated between two files and keeps the earlier files', async (type, compress) => {
-  const firstTwo = (await createTar(objects(3))).subarray(0, 2048)
+  const firstTwo = (await createTar(manifestFiles(3))).subarray(0, 2048)
   expect(await read(`a.${type}`, compress(firstTwo))).toMatchObject({
     objects: 2,
     problems: [expect.stringContaining('the archive is truncated')],
@@ -139,5 +142,7 @@ it('reads the size of a file from its pax header', async () => {
   const archive = pack()
   archive.entry({ name: 'a.yaml', pax: { size: String(20 * 2 ** 30) } }, '')
   archive.finalize()
-  expect(await read('a.tar', await buffer(archive as AsyncIterable<Buffer>))).toMatchObject(rejected('0 GB'))
+  expect(await read('a.tar', await buffer(archive as AsyncIterable<Buffer>))).toMatchObject(
+    rejectedFor('0 GB'),
+  )
 })

@@ -14,7 +14,7 @@ import { type DiskFile, LimitExceededError } from './files.ts'
 import type { Limits } from './limits.ts'
 import { minArchivedLogs, parseLogPath } from './logFiles.ts'
 
-const archiveName = /\.(?:tar|tgz|tar\.gz|zip)$/i
+const archiveNamePattern = /\.(?:tar|tgz|tar\.gz|zip)$/i
 /** A tar has no index, so these limit how much content is read just to find its headers. */
 const initialScanBytes = 256 * 2 ** 20
 const scanBytesPerFile = 16 * 1024
@@ -48,10 +48,10 @@ class ArchiveTotals {
   error: LimitExceededError | undefined
   readonly #limits: Limits
   readonly #limiter: DecompressionLimiter
-  #files = 0
+  #fileCount = 0
   #bytes = 0
-  #logs = 0
-  #scanBytes = initialScanBytes
+  #logCount = 0
+  #scanBytesLeft = initialScanBytes
 
   constructor(limits: Limits) {
     this.#limits = limits
@@ -83,12 +83,12 @@ class ArchiveTotals {
         if (isFile) {
           // In an uncompressed tar, count only YAML and JSON bytes, because those are loaded into memory.
           this.#count(1, compression !== undefined || classifyFile(`/${name}`) === 'objects' ? size : 0)
-          this.#scanBytes += scanBytesPerFile
+          this.#scanBytesLeft += scanBytesPerFile
           if (isPossibleArchive(name, size) && !isHiddenEntry(name))
             await this.add(reader.range(offset, size), { size, depth: depth + 1 })
         }
-        if (this.error !== undefined || size + 512 > this.#scanBytes) return
-        this.#scanBytes -= size + 512
+        if (this.error !== undefined || size + 512 > this.#scanBytesLeft) return
+        this.#scanBytesLeft -= size + 512
       }
     // Read past the padding, because `decompressGzip` frees its buffer only at the end of the stream.
     await reader.load(reader.start + reader.buffer.length, 65_536)
@@ -124,21 +124,21 @@ class ArchiveTotals {
   #isExpanded(name: string): boolean {
     const category = classifyFile(`/${name}`)
     if (category === 'other' || isHiddenEntry(name)) return false
-    return category === 'objects' || (parseLogPath(name) !== null && this.#logs++ < minArchivedLogs)
+    return category === 'objects' || (parseLogPath(name) !== null && this.#logCount++ < minArchivedLogs)
   }
 
   #count(files: number, bytes: number): void {
-    this.#files += files
+    this.#fileCount += files
     this.#bytes += bytes
     const { files: maxFiles, expandedBytes } = this.#limits
-    if (this.#files > maxFiles) this.error ??= tooLargeError(`${maxFiles.toLocaleString('en')} files`)
+    if (this.#fileCount > maxFiles) this.error ??= tooLargeError(`${maxFiles.toLocaleString('en')} files`)
     if (this.#bytes > expandedBytes) this.error ??= tooLargeError(`${Math.round(expandedBytes / 2 ** 30)} GB`)
   }
 }
 
 function isPossibleArchive(name: string, size: number): boolean {
   const isCandidate =
-    archiveName.test(name) || (size >= minInspectedBytes && classifyFile(`/${name}`) === 'other')
+    archiveNamePattern.test(name) || (size >= minInspectedBytes && classifyFile(`/${name}`) === 'other')
   return isCandidate && classifyFile(`/${name}`) !== 'log'
 }
 

@@ -87,8 +87,10 @@ export async function* readTarEntries(source: AsyncIterable<Uint8Array>): AsyncG
   let trailingZeros = 0
   const input = Readable.from(source, { objectMode: false })
   input.on('data', (chunk: Buffer) => {
-    const last = chunk.findLastIndex((byte, index) => byte !== 0 || index < chunk.length - tarBlockBytes)
-    trailingZeros = chunk.length - 1 - last + (last < 0 ? trailingZeros : 0)
+    const lastNonZero = chunk.findLastIndex(
+      (byte, index) => byte !== 0 || index < chunk.length - tarBlockBytes,
+    )
+    trailingZeros = chunk.length - 1 - lastNonZero + (lastNonZero < 0 ? trailingZeros : 0)
   })
   input.on('error', error => extractor.destroy(error))
   input.pipe(extractor)

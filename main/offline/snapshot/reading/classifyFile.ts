@@ -1,29 +1,29 @@
 /** The likely content of a file, based on its path. */
 export type FileCategory = 'objects' | 'log' | 'other'
 
-const objectName = /\.(?:ya?ml|json|jsonl|ndjson)$/i
-const logName = /(?:\.log(?:\.[\w.-]+)?|\.logs?\.txt|\/logs?\.txt|\.journal|\/journal)$/i
-const logFolder = /\/(?:audit_logs|host_service_logs|node_logs)\//
+const manifestNamePattern = /\.(?:ya?ml|json|jsonl|ndjson)$/i
+const logNamePattern = /(?:\.log(?:\.[\w.-]+)?|\.logs?\.txt|\/logs?\.txt|\.journal|\/journal)$/i
+const logFolderPattern = /\/(?:audit_logs|host_service_logs|node_logs)\//
 
-export function classifyFile(label: string): FileCategory {
-  const posixPath = label.includes('\\') ? label.replaceAll('\\', '/') : label
-  if (logFolder.test(posixPath) || logName.test(posixPath)) return 'log'
-  return objectName.test(posixPath) ? 'objects' : 'other'
+export function classifyFile(path: string): FileCategory {
+  const posixPath = path.includes('\\') ? path.replaceAll('\\', '/') : path
+  if (logFolderPattern.test(posixPath) || logNamePattern.test(posixPath)) return 'log'
+  return manifestNamePattern.test(posixPath) ? 'objects' : 'other'
 }
 
 /** `__MACOSX`, or a path segment that starts with a dot, other than `.` and `..`. */
-const hiddenSegment = /(?:^|\/)(?:__MACOSX(?:\/|$)|\.(?!\.?(?:\/|$)))/
+const hiddenSegmentPattern = /(?:^|\/)(?:__MACOSX(?:\/|$)|\.(?!\.?(?:\/|$)))/
 
 /** Whether an archive entry is hidden or is macOS metadata. */
 export function isHiddenEntry(name: string): boolean {
-  return hiddenSegment.test(name)
+  return hiddenSegmentPattern.test(name)
 }
 
-const objectField = /(?:^|\n|[{,])\s*"?(?:apiVersion|kind)"?\s*:/
+const typeFieldPattern = /(?:^|\n|[{,])\s*"?(?:apiVersion|kind)"?\s*:/
 
 /** Whether the start of a file looks like a Kubernetes manifest. */
 export function looksLikeObjects(head: Buffer): boolean {
-  return objectField.test(head.toString('latin1'))
+  return typeFieldPattern.test(head.toString('latin1'))
 }
 
 /** Returns the format's name based on its magic bytes, or an empty string. */

@@ -21,7 +21,7 @@ export function completeStore(store: SnapshotStore): void {
     const bytes = Buffer.from(JSON.stringify({ ...object, metadata }, bigintReplacer))
     store.loadPacked({ group, resource }, new PackedObject(key, bytes))
   }
-  const add = (group: string, resource: string, object: KubeObject): void => {
+  const putIfAbsent = (group: string, resource: string, object: KubeObject): void => {
     const { namespace = '', name } = object.metadata
     if (store.get({ group, resource }, namespace, name) === null) put(group, resource, object)
   }
@@ -35,7 +35,7 @@ export function completeStore(store: SnapshotStore): void {
         ? { ...createDefaultNamespace(name), status: namespace.status }
         : withControlPlaneFields(namespace),
     )
-    add('', 'serviceaccounts', createDefaultServiceAccount(name))
+    putIfAbsent('', 'serviceaccounts', createDefaultServiceAccount(name))
   }
   for (const quota of list('resourcequotas')) put('', 'resourcequotas', withControlPlaneFields(quota))
   for (const range of list('limitranges')) {
@@ -43,7 +43,7 @@ export function completeStore(store: SnapshotStore): void {
     put('', 'limitranges', object as unknown as KubeObject)
   }
   for (const [name, value] of Object.entries(systemPriorities))
-    add('scheduling.k8s.io', 'priorityclasses', {
+    putIfAbsent('scheduling.k8s.io', 'priorityclasses', {
       apiVersion: 'scheduling.k8s.io/v1',
       kind: 'PriorityClass',
       metadata: { name },

@@ -25,7 +25,7 @@ export async function listFiles(
   const candidates: { readonly path: string; readonly realPath: string; readonly isExplicit: boolean }[] = []
   const seen = new Set<string>()
   const roots = (await Promise.all(paths.map(tryRealpath))).filter(root => root !== null)
-  let regularFiles = 0
+  let fileCount = 0
   const checkCount = (count: number): void => {
     if (count > limits.files)
       throw new LimitExceededError(
@@ -53,7 +53,7 @@ export async function listFiles(
       const { name } = entry
       if (entry.isFile()) {
         // Check the limit again, because a symlink can lead to a hidden folder that `countFiles` skipped.
-        checkCount(++regularFiles)
+        checkCount(++fileCount)
         candidates.push({ path: folder + name, realPath: realPath + name, isExplicit: false })
       } else if (entry.isDirectory()) await addFolder(folder + name + path.sep, realPath + name + path.sep)
       else await visit(folder + name, false)
@@ -77,7 +77,7 @@ function countFiles(roots: readonly string[], limit: number): number {
   let count = 0
   for (const folder of folders) {
     try {
-      for (const entry of visibleEntries(folder)) {
+      for (const entry of readVisibleEntries(folder)) {
         if (entry.isFile()) count++
         else if (entry.isDirectory()) folders.add(folder + entry.name + path.sep)
       }
@@ -114,13 +114,13 @@ async function tryStat(file: string, isExplicit: boolean, problems: Problems): P
 }
 
 /** Synchronous, because that takes a fraction of the CPU time, and snapshots are read in a worker. */
-function visibleEntries(folder: string): Dirent[] {
+function readVisibleEntries(folder: string): Dirent[] {
   return readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !name.startsWith('.'))
 }
 
 function readSortedEntries(folder: string, problems: Problems): readonly Dirent[] {
   try {
-    return visibleEntries(folder).sort((a, b) => (a.name < b.name ? -1 : 1))
+    return readVisibleEntries(folder).sort((a, b) => (a.name < b.name ? -1 : 1))
   } catch (error) {
     problems.add(path.join(folder, '.'), 0, `Cannot read the file: ${describeReadError(error)}.`)
     return []

@@ -143,7 +143,7 @@ function addNamespaces(
   referencedNamespaces: ReadonlySet<string>,
   collector: ObjectCollector,
 ): number {
-  let added = 0
+  let addedCount = 0
   for (const name of referencedNamespaces) {
     if (store.get(namespaces, '', name) !== null) continue
     const object: KubeObject = {
@@ -164,7 +164,7 @@ function addNamespaces(
       namespaces,
       new PackedObject(`/${name}`, collector.pack(object, { file: '', line: 0 }).bytes),
     )
-    added++
+    addedCount++
   }
-  return added
+  return addedCount
 }

@@ -57,14 +57,16 @@ function createInferredMapping(
 
 /** Returns the kinds to add to and hide from discovery. */
 export function getExtraKinds(mappings: ReadonlyMap<KindBucket, KindMapping>): ExtraKinds {
-  const nonEmpty = new Set(
+  const nonEmptyKeys = new Set(
     [...mappings]
       .filter(([{ objects }, { inferred }]) => inferred === null && objects.size > 0)
       .map(([{ version }, { stored }]) => `${stored.group}/${version}/${stored.resource}`),
   )
-  const all = [...mappings.values()]
+  const allMappings = [...mappings.values()]
   return {
-    inferred: all.flatMap(({ inferred }) => (inferred === null ? [] : [inferred])),
-    hidden: new Set(all.map(({ replaces }) => replaces).filter(key => key !== '' && !nonEmpty.has(key))),
+    inferred: allMappings.flatMap(({ inferred }) => (inferred === null ? [] : [inferred])),
+    hidden: new Set(
+      allMappings.map(({ replaces }) => replaces).filter(key => key !== '' && !nonEmptyKeys.has(key)),
+    ),
   }
 }

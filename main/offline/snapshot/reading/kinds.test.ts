@@ -125,13 +125,13 @@ it('uses the plural and scope from a CRD that appears after its objects', async 
   const { objectKeys, kinds } = await folder.read([await folder.write('a.yaml', documents(ox, createCrd()))])
   expect(objectKeys).toContain('farm.example/oxen default/ox-1')
   expect(kinds.inferred).toEqual([])
-  const cluster = await folder.read([
+  const clusterScoped = await folder.read([
     await folder.write(
       'b.yaml',
       documents(createObject('farm.example/v1', 'Ox', 'ox-1', {}, 'a'), createCrd({ scope: 'Cluster' })),
     ),
   ])
-  expect(cluster.objectKeys).toContain('farm.example/oxen /ox-1')
+  expect(clusterScoped.objectKeys).toContain('farm.example/oxen /ox-1')
 })
 
 it('keeps the newest copy of an object that appears in two CRD versions', async () => {
@@ -255,11 +255,11 @@ it('keeps the newer duplicate and reports differing content', async () => {
   expect(read.problems).toEqual([
     `b.yaml:1 ConfigMap a/one appears twice with different content. This copy was skipped because it is older. The copy at ${path.join(folder.path, 'a.yaml')} is used.`,
   ])
-  const same = await folder.read([
+  const identicalCopies = await folder.read([
     await folder.write('c.json', JSON.stringify(old)),
     await folder.write('b.yaml', stringify(old)),
   ])
-  expect([same.problems, same.objects]).toEqual([[], 1])
+  expect([identicalCopies.problems, identicalCopies.objects]).toEqual([[], 1])
 })
 
 it('reads objects, plurals and container logs from must-gather output', async () => {
@@ -385,19 +385,19 @@ it('includes a kind that has objects or an empty typed list', async () => {
 })
 
 it('reports duplicates only if their resource versions differ', async () => {
-  const atRevision = (resourceVersion: string, overrides: object) => ({
+  const configMapAt = (resourceVersion: string, overrides: object) => ({
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: { name: 'one', namespace: 'a', uid: 'u', resourceVersion, ...overrides },
   })
-  const short = await folder.write('short.yaml', stringify(atRevision('7', {})))
-  const full = await folder.write(
+  const minimalFile = await folder.write('short.yaml', stringify(configMapAt('7', {})))
+  const fullFile = await folder.write(
     'full.json',
-    JSON.stringify(atRevision('7', { managedFields: [{ manager: 'm' }] })),
+    JSON.stringify(configMapAt('7', { managedFields: [{ manager: 'm' }] })),
   )
-  const later = await folder.write('later.yaml', stringify(atRevision('8', {})))
-  expect((await folder.read([short, full])).problems).toEqual([])
-  expect((await folder.read([short, later])).problems).toHaveLength(1)
+  const newerFile = await folder.write('later.yaml', stringify(configMapAt('8', {})))
+  expect((await folder.read([minimalFile, fullFile])).problems).toEqual([])
+  expect((await folder.read([minimalFile, newerFile])).problems).toHaveLength(1)
 })
 
 it.each([

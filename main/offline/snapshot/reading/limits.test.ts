@@ -31,17 +31,17 @@ it.each([
   ['blank documents', yaml, '---\n\n'],
   ['blank lines in JSON', json, '\n'],
   ['empty JSON values', json, '{}'],
-])('stops reading a file after too many %s', async (_label, object, filler) => {
+])('stops reading a file after too many %s', async (_label, toDocument, filler) => {
   const { objectKeys, problems } = await read(
-    object('a') + filler.repeat(800_000 / filler.length) + object('b'),
+    toDocument('a') + filler.repeat(800_000 / filler.length) + toDocument('b'),
   )
   expect(objectKeys).toEqual(['/configmaps a/a', '/namespaces /a'])
   expect(problems[0]).toMatch(/Skipped the rest of the file after more than .* without a readable object/)
 })
 
-it.each([yaml, json])('reads past a long container log: %#', async object => {
+it.each([yaml, json])('reads past a long container log: %#', async toDocument => {
   const log = `==== START logs ====\n${'a line of a log\n'.repeat(100_000)}==== END logs ====\n`
-  const file = await folder.write('a.gz', gzipSync(object('a') + log + object('b')))
+  const file = await folder.write('a.gz', gzipSync(toDocument('a') + log + toDocument('b')))
   expect(await folder.read([file], { ...limits, bytesWithoutObject: 600_000 })).toMatchObject({
     problems: [],
     objects: 2,

@@ -46,10 +46,10 @@ async function readLog(files: LogFiles, container: string, overrides = {}): Prom
 it('serves archived logs and keeps only the last lines of a long one', async () => {
   const line = (index: number): string =>
     `2026-01-02T03:04:05.${String(index).padStart(6, '0')}Z ${'x'.repeat(60)}\n`
-  const long = Array.from({ length: 30_000 }, (_, index) => line(index)).join('')
+  const longLog = Array.from({ length: 30_000 }, (_, index) => line(index)).join('')
   const archive = await createTgz({
     'm/namespaces/shop/pods/web/app/app/logs/current.log': 'one\ntwo',
-    'm/namespaces/shop/pods/web/long/long/logs/current.log': long,
+    'm/namespaces/shop/pods/web/long/long/logs/current.log': longLog,
     'm/pods.json': JSON.stringify({
       apiVersion: 'v1',
       kind: 'Pod',
@@ -79,8 +79,11 @@ it('supports tailLines, since and stripping timestamps', async () => {
   expect(await readLog(files, 'app', { tailLines: 12_345 })).toBe(lines.slice(-12_345).join(''))
   expect(await readLog(files, 'app', { tailLines: 0 })).toBe('')
   expect(await readLog(files, 'app', { tailLines: 1, timestamps: false })).toBe('line 19999\n')
-  const since = await readLog(files, 'app', { since: Date.parse('2026-01-02T03:33:00Z'), timestamps: false })
-  expect(since.split('\n')[0]).toBe('line 19800')
+  const recentLog = await readLog(files, 'app', {
+    since: Date.parse('2026-01-02T03:33:00Z'),
+    timestamps: false,
+  })
+  expect(recentLog.split('\n')[0]).toBe('line 19800')
   await expect(readLog(files, 'missing')).rejects.toThrow(
     'The snapshot has no log for container missing in Pod web.',
   )

@@ -113,7 +113,7 @@ export class ObjectCollector {
     }
     const apiVersion = stringOf(value.apiVersion)
     const kind = stringOf(value.kind)
-    const typeError = this.#typeError(apiVersion, kind)
+    const typeError = this.#findTypeError(apiVersion, kind)
     if (typeError !== undefined) {
       const isUnrelated = !['apiVersion', 'kind', 'metadata', 'items'].some(field => field in value)
       this.#problems.add(file, line, typeError, isUnrelated ? 'unrelated' : undefined)
@@ -131,9 +131,9 @@ export class ObjectCollector {
       this.#problems.add(file, line, `This ${kind} ${problem}.`)
       return
     }
-    const tooLong = findTooLongField({ group, version, name, namespace: stringOf(metadata.namespace) })
-    if (tooLong !== undefined) {
-      this.#problems.add(file, line, `The ${tooLong} of this ${kind} is too long.`)
+    const tooLongField = findTooLongField({ group, version, name, namespace: stringOf(metadata.namespace) })
+    if (tooLongField !== undefined) {
+      this.#problems.add(file, line, `The ${tooLongField} of this ${kind} is too long.`)
       return
     }
     const builtInKind = this.#builtIn.find(group, version, kind)
@@ -143,7 +143,7 @@ export class ObjectCollector {
     this.#store(normalizeObject(value, apiVersion, kind, name, namespace), { group, version, kind }, location)
   }
 
-  #typeError(apiVersion: string, kind: string): string | undefined {
+  #findTypeError(apiVersion: string, kind: string): string | undefined {
     if (apiVersion === '' || kind === '')
       return 'This is not a Kubernetes object: it has no apiVersion or no kind.'
     return kindError(kind, this.#builtIn.canonicalName(parseApiVersion(apiVersion).group, kind))
@@ -189,10 +189,10 @@ export class ObjectCollector {
       return true
     }
     if (Buffer.compare(existing.bytes, entry.bytes) === 0) return false
-    const age = compareAge(entry, existing)
+    const order = compareAge(entry, existing)
     // The same revision in two forms, such as without managedFields or in another API version.
-    if (age === 0 && entry.uid === existing.uid && entry.resourceVersion > 1) return false
-    const isNewer = age > 0
+    if (order === 0 && entry.uid === existing.uid && entry.resourceVersion > 1) return false
+    const isNewer = order > 0
     if (isNewer) objects.set(key, entry)
     const [older, newer] = isNewer ? [existing, entry] : [entry, existing]
     const displayName = entry.namespace === '' ? entry.name : `${entry.namespace}/${entry.name}`
@@ -200,7 +200,7 @@ export class ObjectCollector {
     this.#problems.add(
       older.file,
       older.line,
-      `${kind} ${displayName} appears twice with different content. This copy was skipped because it ${age === 0 ? 'was read second' : 'is older'}. The copy at ${newerLocation} is used.`,
+      `${kind} ${displayName} appears twice with different content. This copy was skipped because it ${order === 0 ? 'was read second' : 'is older'}. The copy at ${newerLocation} is used.`,
       'duplicate',
     )
     return false
@@ -258,8 +258,8 @@ export function compareAge(a: CollectedObject, b: CollectedObject): number {
 }
 
 function compareVersions(a: string, b: string): number {
-  const numbers = (text: string): readonly number[] => (text.match(/\d+/g) ?? []).slice(0, 3).map(Number)
-  const [left, right] = [numbers(a), numbers(b)]
+  const parseParts = (text: string): readonly number[] => (text.match(/\d+/g) ?? []).slice(0, 3).map(Number)
+  const [left, right] = [parseParts(a), parseParts(b)]
   for (let index = 0; index < 3; index++) {
     const difference = (left[index] ?? -1) - (right[index] ?? -1)
     if (difference !== 0) return difference

@@ -13,12 +13,12 @@ const dnsName = /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/
  */
 export function parsePathHint(label: string): PathHint | null {
   const parts = label.split(/[/\\]|\s»\s/)
-  const root = parts.findLastIndex(part => part === 'cluster-scoped-resources' || part === 'namespaces')
-  if (root < 0) return null
-  const rest = parts.slice(root + (parts[root] === 'namespaces' ? 2 : 1))
+  const rootIndex = parts.findLastIndex(part => part === 'cluster-scoped-resources' || part === 'namespaces')
+  if (rootIndex < 0) return null
+  const rest = parts.slice(rootIndex + (parts[rootIndex] === 'namespaces' ? 2 : 1))
   if (rest.length !== 2 && rest.length !== 3) return null
-  const [group = '', second = ''] = rest
-  const plural = rest.length === 2 ? second.replace(/\.(?:ya?ml|json)$/, '') : second
+  const [group = '', entryName = ''] = rest
+  const plural = rest.length === 2 ? entryName.replace(/\.(?:ya?ml|json)$/, '') : entryName
   const isValid = dnsName.test(group) && dnsName.test(plural) && group !== 'pods'
   return isValid ? { group: group === 'core' ? '' : group, plural } : null
 }

@@ -48,7 +48,7 @@ export async function readSnapshot(
     const now = performance.now()
     if (now - lastReportedAt < progressIntervalMs) return
     lastReportedAt = now
-    onProgress({ files: stats.files, objects: collector.objectCount, bytes: stats.bytes, bytesTotal })
+    onProgress({ fileCount: stats.files, objectCount: collector.objectCount, bytes: stats.bytes, bytesTotal })
   }
   const files = await listFiles(paths, problems, limits)
   bytesTotal = files.reduce((sum, { bytes }) => sum + bytes, 0)

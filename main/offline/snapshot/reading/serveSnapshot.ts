@@ -81,7 +81,7 @@ function noObjectsError(name: string, problems: Problems): AppErrorBody {
   return {
     kind: 'badConfig',
     message: `No objects found in ${name}. ${reason}`,
-    causes: firstProblems(problems),
+    causes: formatFirstProblems(problems),
   }
 }
 
@@ -90,11 +90,11 @@ function incompleteError(name: string, problems: Problems): AppErrorBody {
   return {
     kind: 'badConfig',
     message: `Cannot assume that ${name} is complete, because part of it could not be read. Fix the files, or open them without that option.`,
-    causes: firstProblems(problems),
+    causes: formatFirstProblems(problems),
   }
 }
 
-function firstProblems({ items }: Problems): readonly string[] {
+function formatFirstProblems({ items }: Problems): readonly string[] {
   return items
     .slice(0, 3)
     .map(({ file, line, message }) => `${file}${line === undefined ? '' : `:${line}`}: ${message}`)

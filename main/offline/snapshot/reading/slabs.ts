@@ -3,7 +3,7 @@ const slabBytes = 4 * 1024 * 1024
 /** Stores strings as UTF-8 in large buffers outside the JS heap. */
 export class SlabAllocator {
   #slab: Buffer = Buffer.alloc(0)
-  #used = 0
+  #offset = 0
   #bytes = 0
 
   /** Total size of the stored strings. */
@@ -15,13 +15,13 @@ export class SlabAllocator {
     const length = Buffer.byteLength(text)
     this.#bytes += length
     if (length > slabBytes / 4) return Buffer.from(text)
-    if (this.#used + length > this.#slab.length) {
+    if (this.#offset + length > this.#slab.length) {
       this.#slab = Buffer.allocUnsafeSlow(slabBytes)
-      this.#used = 0
+      this.#offset = 0
     }
-    const slice = this.#slab.subarray(this.#used, this.#used + length)
+    const slice = this.#slab.subarray(this.#offset, this.#offset + length)
     slice.write(text)
-    this.#used += length
+    this.#offset += length
     return slice
   }
 }

@@ -91,18 +91,18 @@ async function* readChunks(reader: Reader, { begin, end }: Range): AsyncGenerato
     // The file was truncated after it was opened.
     if (chunk.length === 0) break
     const bytes = rest.length === 0 ? chunk : Buffer.concat([rest, chunk])
-    const last = bytes.lastIndexOf(newline) + 1
-    rest = Buffer.from(bytes.subarray(last))
-    if (last > 0) yield bytes.subarray(0, last)
+    const lineEnd = bytes.lastIndexOf(newline) + 1
+    rest = Buffer.from(bytes.subarray(lineEnd))
+    if (lineEnd > 0) yield bytes.subarray(0, lineEnd)
   }
   if (rest.length > 0) yield Buffer.concat([rest, Buffer.from('\n')])
 }
 
 /** Returns the offset of the last `lineCount` lines. */
-async function findTailStart(reader: Reader, { begin, end }: Range, lines: number): Promise<number> {
+async function findTailStart(reader: Reader, { begin, end }: Range, lineCount: number): Promise<number> {
   // A trailing newline does not start another line.
-  let remaining = lines + 1
-  if (lines === 0) return end
+  let remaining = lineCount + 1
+  if (lineCount === 0) return end
   for (let offset = end; offset > begin; ) {
     const from = Math.max(begin, offset - chunkBytes)
     const bytes = await reader.read(from, offset - from)

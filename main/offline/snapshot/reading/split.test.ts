@@ -201,9 +201,9 @@ it('reports a 500 MB line once, without buffering it', () => {
     onLog: vi.fn(),
   }
   const splitter = new YamlSplitter(sink, 1000)
-  const piece = Buffer.alloc(1024 * 1024, 'x')
+  const chunk = Buffer.alloc(1024 * 1024, 'x')
   const before = process.memoryUsage().arrayBuffers
-  for (let index = 0; index < 500; index++) splitter.push(Buffer.from(piece))
+  for (let index = 0; index < 500; index++) splitter.push(Buffer.from(chunk))
   splitter.end()
   expect(sink.onProblem).toHaveBeenCalledOnce()
   reportBudget('snapshot.endless-line', (process.memoryUsage().arrayBuffers - before) / 2 ** 20, 'MiB', 400)

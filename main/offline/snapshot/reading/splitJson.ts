@@ -35,7 +35,7 @@ const notCapturing = -1
  */
 export class JsonSplitter implements Splitter {
   readonly #sink: SplitSink
-  readonly #limit: number
+  readonly #maxBytes: number
   readonly #strayTextScanner: StrayTextScanner
   #line = 1
   #depth = 0
@@ -60,9 +60,9 @@ export class JsonSplitter implements Splitter {
   #key = ''
   #isKeyItems = false
 
-  constructor(sink: SplitSink, limit: number) {
+  constructor(sink: SplitSink, maxBytes: number) {
     this.#sink = sink
-    this.#limit = limit
+    this.#maxBytes = maxBytes
     this.#strayTextScanner = new StrayTextScanner(sink)
   }
 
@@ -82,7 +82,7 @@ export class JsonSplitter implements Splitter {
       if (this.#inString) this.#scanString(byte)
       else if (this.#inComment) continue
       else if (this.#depth > 0) this.#scanStructure(chunk, index, byte)
-      else if (this.#strayTextScanner.isStart(byte, this.#line)) this.#beginValue(byte, index)
+      else if (this.#strayTextScanner.consume(byte, this.#line)) this.#beginValue(byte, index)
     }
     if (this.#captureFrom !== notCapturing) this.#appendCapture(chunk.subarray(this.#captureFrom))
   }
@@ -204,13 +204,13 @@ export class JsonSplitter implements Splitter {
 
   #appendCapture(piece: Buffer): void {
     this.#capturedBytes += piece.length
-    if (this.#capturedBytes <= this.#limit) this.#captured.push(piece)
+    if (this.#capturedBytes <= this.#maxBytes) this.#captured.push(piece)
     else if (!this.#isTooLarge) {
       this.#isTooLarge = true
       this.#captured = []
       this.#sink.onProblem(
         this.#itemDepth > 0 ? this.#captureLine : this.#valueLine,
-        tooLargeMessage(this.#limit),
+        tooLargeMessage(this.#maxBytes),
       )
     }
   }

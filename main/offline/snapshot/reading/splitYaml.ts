@@ -17,7 +17,7 @@ const dot = 0x2e
  */
 export class YamlSplitter implements Splitter {
   readonly #sink: SplitSink
-  readonly #limit: number
+  readonly #maxBytes: number
   readonly #document = new YamlPart()
   readonly #item = new YamlPart()
   /** Start of a line that continues in the next chunk. */
@@ -43,9 +43,9 @@ export class YamlSplitter implements Splitter {
   readonly #tooLarge = { document: false, item: false }
   #isAfterEndMarker = false
 
-  constructor(sink: SplitSink, limit: number) {
+  constructor(sink: SplitSink, maxBytes: number) {
     this.#sink = sink
-    this.#limit = limit
+    this.#maxBytes = maxBytes
   }
 
   get isInLog(): boolean {
@@ -60,7 +60,7 @@ export class YamlSplitter implements Splitter {
       from = index + 1
     }
     // Stop buffering a line once it exceeds the limit.
-    if (from === chunk.length || this.#partialLineBytes > this.#limit) return
+    if (from === chunk.length || this.#partialLineBytes > this.#maxBytes) return
     this.#partialLine.push(chunk.subarray(from))
     this.#partialLineBytes += chunk.length - from
   }
@@ -166,10 +166,10 @@ export class YamlSplitter implements Splitter {
     if (this.#tooLarge[name]) return
     const part = name === 'item' ? this.#item : this.#document
     part.add(chunk, from, to, this.#line)
-    if (part.bytes <= this.#limit) return
+    if (part.bytes <= this.#maxBytes) return
     this.#tooLarge[name] = true
     part.clear()
-    this.#sink.onProblem(part.line, tooLargeMessage(this.#limit))
+    this.#sink.onProblem(part.line, tooLargeMessage(this.#maxBytes))
   }
 
   #endItem(): void {

@@ -3,7 +3,8 @@ import type { SplitSink } from './splitSink.ts'
 const newline = 0x0a
 const openBrace = 0x7b
 const openBracket = 0x5b
-const isBlank = (byte: number): boolean => byte === 0x20 || byte === 0x0d || byte === 0x09 || byte === 0x2c
+const isSpaceOrComma = (byte: number): boolean =>
+  byte === 0x20 || byte === 0x0d || byte === 0x09 || byte === 0x2c
 
 export const logStart = '==== START logs'
 export const logEnd = '==== END logs'
@@ -29,7 +30,7 @@ export class StrayTextScanner {
   }
 
   /** Consumes a byte and returns true if it starts a JSON value. */
-  isStart(byte: number, line: number): boolean {
+  consume(byte: number, line: number): boolean {
     if (byte === newline) {
       this.end()
       return false
@@ -39,7 +40,7 @@ export class StrayTextScanner {
         this.#hasReported = false
         return true
       }
-      if (isBlank(byte)) return false
+      if (isSpaceOrComma(byte)) return false
     }
     if (this.#text === '') this.#line = line
     if (this.#text.length < 64) this.#text += String.fromCharCode(byte)

@@ -18,15 +18,15 @@ interface ExportMenuProps {
 
 /** Saves the whole graph, including the parts that are scrolled out of view, as an image. */
 export function ExportMenu({ name, isDisabled, getGraph }: ExportMenuProps): ReactNode {
-  const [saving, setSaving] = useState<{
+  const [request, setRequest] = useState<{
     readonly format: 'svg' | 'png'
     readonly graph: PositionedGraph
   } | null>(null)
   const start = (format: 'svg' | 'png') => {
     const graph = getGraph()
-    if (graph !== null) setSaving({ format, graph })
+    if (graph !== null) setRequest({ format, graph })
   }
-  const save = async ({ format, graph }: NonNullable<typeof saving>, folder: string) => {
+  const save = async ({ format, graph }: NonNullable<typeof request>, folder: string) => {
     const svg = drawSvg(graph)
     const image =
       format === 'png' ? await drawPng(svg) : new Blob([new XMLSerializer().serializeToString(svg)])
@@ -47,11 +47,11 @@ export function ExportMenu({ name, isDisabled, getGraph }: ExportMenuProps): Rea
         }
         entries={formats.map(id => ({ id, label: `${id.toUpperCase()}…`, run: () => start(id) }))}
       />
-      {saving !== null && (
+      {request !== null && (
         <SaveInFolder
-          title={`Export as ${saving.format.toUpperCase()}`}
-          {...createSaveProps(folder => save(saving, folder))}
-          onClose={() => setSaving(null)}
+          title={`Export as ${request.format.toUpperCase()}`}
+          {...createSaveProps(folder => save(request, folder))}
+          onClose={() => setRequest(null)}
         />
       )}
     </>

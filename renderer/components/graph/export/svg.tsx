@@ -192,11 +192,11 @@ function Line({ x, y, width, spans }: Point & { readonly width: number; readonly
 
 function fitText(text: string, font: string, width: number): string {
   // XML cannot contain lone surrogates or these two noncharacters.
-  const valid = visibleText(text.slice(0, 300))
+  const safeText = visibleText(text.slice(0, 300))
     .toWellFormed()
     .replace(/[\ufffe\uffff]/g, '\ufffd')
-  if (measure(valid, font) <= width) return valid
-  const characters = [...valid]
+  if (measure(safeText, font) <= width) return safeText
+  const characters = [...safeText]
   while (characters.length > 0 && measure(`${characters.join('')}…`, font) > width) characters.pop()
   return characters.length === 0 ? '' : `${characters.join('')}…`
 }

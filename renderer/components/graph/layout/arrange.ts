@@ -47,7 +47,7 @@ function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
   const wrapped = wrapLeaves(edges)
   // Dagre keys plain objects by node ID, so it gets indexes instead of untrusted names.
   const names = new Map(nodes.map((id, index) => [id, `n${index}`]))
-  const name = (id: string) => names.get(id) ?? ''
+  const nameOf = (id: string) => names.get(id) ?? ''
   const graph = new Graph()
   graph.setGraph({
     rankdir: 'LR',
@@ -55,13 +55,13 @@ function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
     nodesep: gap.y,
     edgesep: 8,
   })
-  for (const id of nodes) graph.setNode(name(id), { ...nodeSize })
-  for (const [from, to] of edges) graph.setEdge(name(wrapped.get(to)?.at(-1) ?? from), name(to), {})
+  for (const id of nodes) graph.setNode(nameOf(id), { ...nodeSize })
+  for (const [from, to] of edges) graph.setEdge(nameOf(wrapped.get(to)?.at(-1) ?? from), nameOf(to), {})
   layout(graph)
   const snapToColumn = (center: number) => Math.round((center - nodeSize.width / 2) / gridStep.x) * gridStep.x
   const positions = new Map<string, Point>()
   for (const id of nodes) {
-    const { x, y } = graph.node(name(id)) as Point
+    const { x, y } = graph.node(nameOf(id)) as Point
     positions.set(id, { x: snapToColumn(x), y: Math.round(y - nodeSize.height / 2) })
   }
   const waypoints = new Map<string, readonly Point[]>()
@@ -74,7 +74,7 @@ function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
       )
       continue
     }
-    const { points } = graph.edge(name(from), name(to)) as { readonly points: readonly Point[] }
+    const { points } = graph.edge(nameOf(from), nameOf(to)) as { readonly points: readonly Point[] }
     // Dagre's points alternate between gaps and columns, after the start point and before the end point.
     const crossings = points.slice(1, -1).filter((_, index) => index % 2 === 1)
     if (crossings.length > 0)
@@ -128,18 +128,18 @@ export function extendArrangement(
 ): Arrangement {
   const gridStep = getGridStep(previous.nodeSize)
   const ids = new Set(nodes)
-  const placed = new Map([...previous.nodes].filter(([id]) => ids.has(id)))
-  const pending = new Set(nodes.filter(id => !placed.has(id)))
+  const positions = new Map([...previous.nodes].filter(([id]) => ids.has(id)))
+  const pending = new Set(nodes.filter(id => !positions.has(id)))
   const targets = new Set(edges.filter(([from, to]) => from !== to).map(([, to]) => to))
   const addNode = (id: string, preferred: Point) => {
-    placed.set(id, findFreePosition([...placed.values()], preferred, gridStep))
+    positions.set(id, findFreePosition([...positions.values()], preferred, gridStep))
     pending.delete(id)
   }
   while (pending.size > 0) {
-    const forward = edges.find(([from, to]) => placed.has(from) && pending.has(to))
-    const backward = edges.find(([from, to]) => pending.has(from) && placed.has(to))
-    const parent = forward && placed.get(forward[0])
-    const child = backward && placed.get(backward[1])
+    const forward = edges.find(([from, to]) => positions.has(from) && pending.has(to))
+    const backward = edges.find(([from, to]) => pending.has(from) && positions.has(to))
+    const parent = forward && positions.get(forward[0])
+    const child = backward && positions.get(backward[1])
     if (forward && parent) addNode(forward[1], { x: parent.x + gridStep.x, y: parent.y })
     else if (backward && child) addNode(backward[0], { x: Math.max(0, child.x - gridStep.x), y: child.y })
     else {
@@ -147,13 +147,13 @@ export function extendArrangement(
       const isConnected = edges.some(([from]) => from === root)
       addNode(
         root,
-        isConnected ? getNewRowPosition(placed, gridStep) : findGap(placed, { ...previous, width }),
+        isConnected ? getNewRowPosition(positions, gridStep) : findGap(positions, { ...previous, width }),
       )
     }
   }
   const keys = new Set(edges.map(([from, to]) => edgeKey(from, to)))
   const next = createArrangement(
-    placed,
+    positions,
     new Map([...previous.waypoints].filter(([key]) => keys.has(key))),
     previous.nodeSize,
   )
@@ -165,18 +165,18 @@ export function extendArrangement(
   }
 }
 
-function getNewRowPosition(placed: ReadonlyMap<string, Point>, gridStep: Point): Point {
-  return { x: 0, y: Math.max(0, ...[...placed.values()].map(({ y }) => y + gridStep.y)) }
+function getNewRowPosition(positions: ReadonlyMap<string, Point>, gridStep: Point): Point {
+  return { x: 0, y: Math.max(0, ...[...positions.values()].map(({ y }) => y + gridStep.y)) }
 }
 
 /** Returns the rightmost free position, which is least likely to overlap an edge, or a new row. */
-function findGap(placed: ReadonlyMap<string, Point>, { width, height, nodeSize }: Arrangement): Point {
+function findGap(positions: ReadonlyMap<string, Point>, { width, height, nodeSize }: Arrangement): Point {
   const gridStep = getGridStep(nodeSize)
-  const occupied = [...placed.values()]
+  const occupied = [...positions.values()]
   const spots: Point[] = []
   for (let x = 0; x + nodeSize.width <= width; x += gridStep.x)
     spots.push(findFreePosition(occupied, { x, y: 0 }, gridStep))
-  return spots.findLast(({ y }) => y + nodeSize.height <= height) ?? getNewRowPosition(placed, gridStep)
+  return spots.findLast(({ y }) => y + nodeSize.height <= height) ?? getNewRowPosition(positions, gridStep)
 }
 
 /** Returns the free position in the same column that is closest to `preferred`. */

@@ -23,7 +23,7 @@ const runLayout = (groups: readonly GroupShape[], previous: Layout | null = null
   layoutGraph({ groups, width, previous })
 const boxOf = (layout: Layout, id: string) => getSelectableBoxes(layout).get(id) as Box
 
-function overlaps(layout: Layout): readonly string[] {
+function findOverlaps(layout: Layout): readonly string[] {
   const boxes = [...getSelectableBoxes(layout)]
   return boxes.flatMap(([id, a], index) =>
     boxes
@@ -45,7 +45,7 @@ describe('a new layout', () => {
       number,
     ]
     expect([a < b, b < c, c === d]).toEqual([true, true, true])
-    expect(overlaps(layout)).toEqual([])
+    expect(findOverlaps(layout)).toEqual([])
   })
 
   it('packs unconnected nodes into rows', () => {
@@ -76,7 +76,7 @@ describe('a new layout', () => {
     const layout = runLayout([
       frame('g', Array.from({ length: 12 }, (_, index) => `route>n${index}`).join(' ')),
     ])
-    expect([layout.zoom, layout.width, overlaps(layout)]).toEqual([1, 1200, []])
+    expect([layout.zoom, layout.width, findOverlaps(layout)]).toEqual([1, 1200, []])
     expect(layout.height).toBeLessThan(500)
   })
 
@@ -84,25 +84,25 @@ describe('a new layout', () => {
     const others = [frame('two', 'd'), frame('wide', 'e>f f>h'), card('last')]
     const layout = runLayout([frame('one', 'a>b a>c'), ...others], runLayout([frame('one', 'a'), ...others]))
     expect(boxOf(layout, 'two').y).toBe(boxOf(layout, 'one').y)
-    expect([layout.width, overlaps(layout)]).toEqual([1200, []])
+    expect([layout.width, findOverlaps(layout)]).toEqual([1200, []])
   })
 
   it('handles cycles, self-loops and node IDs such as __proto__', () => {
     const layout = runLayout([frame('g', '__proto__>constructor constructor>__proto__ x>x toString>x')])
     expect(getSelectableBoxes(layout).size).toBe(5)
-    expect(overlaps(layout)).toEqual([])
+    expect(findOverlaps(layout)).toEqual([])
   })
 
   it('routes a long edge around the nodes that it passes', () => {
     const content = runLayout([frame('g', 'a>b b>c a>c')]).groups.get('g')?.content
     const crossedNode = content?.nodes.get('b') ?? { x: 0, y: 0 }
     const { nodeSize } = content!
-    const [lane] = content?.waypoints.get('a\nc') ?? []
-    expect(lane?.x).toBe(crossedNode.x)
-    expect(Math.abs((lane?.y ?? 0) - crossedNode.y - nodeSize.height / 2)).toBeGreaterThan(
+    const [waypoint] = content?.waypoints.get('a\nc') ?? []
+    expect(waypoint?.x).toBe(crossedNode.x)
+    expect(Math.abs((waypoint?.y ?? 0) - crossedNode.y - nodeSize.height / 2)).toBeGreaterThan(
       nodeSize.height / 2,
     )
-    expect(content && routeEdge(content, 'a', 'c')?.line).toContain(`${lane?.x} ${lane?.y}h`)
+    expect(content && routeEdge(content, 'a', 'c')?.line).toContain(`${waypoint?.x} ${waypoint?.y}h`)
   })
 })
 
@@ -122,7 +122,7 @@ describe('an update', () => {
       const next = runLayout([group], layout)
       const before = getSelectableBoxes(layout)
       for (const id of group.nodes) expect(boxOf(next, id)).toEqual(before.get(id) ?? expect.any(Object))
-      expect(overlaps(next)).toEqual([])
+      expect(findOverlaps(next)).toEqual([])
       layout = next
     }
   })

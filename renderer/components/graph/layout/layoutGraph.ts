@@ -40,8 +40,8 @@ export function layoutGraph({
       reused.set(group.id, extendArrangement(before.content, group, before.box.width - 2 * padding))
     else components.set(group.id, arrangeComponents(group, getNodeSize(group, width)))
   }
-  const widest = Math.max(0, ...[...components.values()].flat().map(component => component.width))
-  const ordered = inStableOrder(groups, previous)
+  const maxWidth = Math.max(0, ...[...components.values()].flat().map(component => component.width))
+  const ordered = sortByPreviousOrder(groups, previous)
   const layoutAt = (zoom: number): Layout => {
     const rowWidth = Math.max(minCardWidth, Math.floor(width / zoom) - 2 * padding)
     const arrangeGroup = (group: GroupShape): Arrangement =>
@@ -51,12 +51,12 @@ export function layoutGraph({
   }
   if (previous !== null) return layoutAt(previous.zoom)
   const minZoom = minReadableZoom[groups.some(({ hasHeader }) => hasHeader) ? 'framed' : 'frameless']
-  const layout = layoutAt(Math.max(minZoom, Math.min(1, width / (widest + 4 * padding))))
+  const layout = layoutAt(Math.max(minZoom, Math.min(1, width / (maxWidth + 4 * padding))))
   return layout.height * layout.zoom > fitHeight ? layoutAt(minZoom) : layout
 }
 
 /** Existing groups keep their order, and new groups go last. */
-function inStableOrder(groups: readonly GroupShape[], previous: Layout | null): readonly GroupShape[] {
+function sortByPreviousOrder(groups: readonly GroupShape[], previous: Layout | null): readonly GroupShape[] {
   const ranks = new Map([...(previous?.groups.keys() ?? [])].map((id, index) => [id, index]))
   return groups.toSorted((a, b) => (ranks.get(a.id) ?? ranks.size) - (ranks.get(b.id) ?? ranks.size))
 }
@@ -77,7 +77,7 @@ function layoutRows(
     const spareWidth = before?.content && before.box.width < rowWidth ? 0 : content.nodeSize.width + gap.x
     return content.width + spareWidth + 2 * padding <= (rowWidth - padding) / 2
   }
-  const placed = new Map<string, GroupLayout>()
+  const groupLayouts = new Map<string, GroupLayout>()
   let row = { top: 0, columns: 0, used: 0, hasCards: false }
   let bottom = 0
   let right = rowWidth + padding
@@ -96,9 +96,9 @@ function layoutRows(
       width: Math.max(Math.floor(step - padding), (content?.width ?? 0) + 2 * padding),
       height: content === null ? cardHeight : inset.y + content.height + padding,
     }
-    placed.set(id, { layoutKey, box, inset, content })
+    groupLayouts.set(id, { layoutKey, box, inset, content })
     bottom = Math.max(bottom, box.y + box.height)
     right = Math.max(right, box.x + box.width)
   }
-  return { groups: placed, width: right + padding, height: bottom + padding }
+  return { groups: groupLayouts, width: right + padding, height: bottom + padding }
 }

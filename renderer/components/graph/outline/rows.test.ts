@@ -21,13 +21,13 @@ function group(text: string, title: string | null = null): GraphGroup {
   }
 }
 
-const lines = (groups: readonly GraphGroup[], folded: readonly string[] = []) =>
+const formatRows = (groups: readonly GraphGroup[], folded: readonly string[] = []) =>
   buildOutlineRows(groups, new Set(folded)).map(
     row => `${'-'.repeat(row.level - 1)}${row.id} ${row.position}/${row.siblingCount}`,
   )
 
 it('lists each group with its nodes, and counts siblings under their own parent', () => {
-  expect(lines([group('a>b a>c b>d', 'G'), group('', 'H')])).toEqual([
+  expect(formatRows([group('a>b a>c b>d', 'G'), group('', 'H')])).toEqual([
     'G 1/2',
     '-a 1/1',
     '--b 1/2',
@@ -38,11 +38,11 @@ it('lists each group with its nodes, and counts siblings under their own parent'
 })
 
 it('hides all descendants of a folded row', () => {
-  expect(lines([group('a>b a>c b>d d>e')], ['b'])).toEqual(['a 1/1', '-b 1/2', '-c 2/2'])
+  expect(formatRows([group('a>b a>c b>d d>e')], ['b'])).toEqual(['a 1/1', '-b 1/2', '-c 2/2'])
 })
 
 it('nests a node under its solid edge', () => {
-  expect(lines([group('service~pod set>pod')])).toEqual(['service 1/2', 'set 2/2', '-pod 1/1'])
+  expect(formatRows([group('service~pod set>pod')])).toEqual(['service 1/2', 'set 2/2', '-pod 1/1'])
 })
 
 it.each(['a>a', 'a>b b>a', 'a>b b>c c>a c>d', 'a>b b~a c>d d>c d~a'])(

@@ -18,8 +18,8 @@ export interface AuditViewProps extends ContextProps {
 
 /** Audits existing objects against the current policies, optionally with a draft policy applied. */
 export function AuditView({ context, params }: AuditViewProps) {
-  const key = `${context} view`
-  const run = useAuditRun(key)
+  const runKey = `${context} view`
+  const run = useAuditRun(runKey)
   const { draft } = params
   const updateParams = (patch: Partial<AuditParams>) => {
     const isTyping = draft !== null && typeof patch.draft === 'string'
@@ -28,7 +28,7 @@ export function AuditView({ context, params }: AuditViewProps) {
   const request = toAuditRequest(context, params)
   const edit = (text: string): void => {
     updateParams({ draft: text })
-    if (draft === '' && text.trim().includes('\n')) startAudit(key, { ...request, draft: text })
+    if (draft === '' && text.trim().includes('\n')) startAudit(runKey, { ...request, draft: text })
   }
   const { view = null } = run ?? {}
   const isRunning = run !== null && run.error === null && isAuditRunning(view?.state)
@@ -59,12 +59,12 @@ export function AuditView({ context, params }: AuditViewProps) {
         </Button>
         <span className={viewStyles.gap} />
         {isRunning ? (
-          <Button onPress={() => cancelAudit(key)}>Cancel</Button>
+          <Button onPress={() => cancelAudit(runKey)}>Cancel</Button>
         ) : (
           <Button
             variant="primary"
             isDisabled={draft !== null && draft.trim() === ''}
-            onPress={() => startAudit(key, request)}
+            onPress={() => startAudit(runKey, request)}
           >
             {draft === null ? 'Run audit' : 'Test draft'}
           </Button>

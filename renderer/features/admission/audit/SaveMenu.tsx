@@ -18,13 +18,13 @@ const formats = [
 type Format = (typeof formats)[number]
 
 export interface SaveMenuProps {
-  readonly table: string
-  readonly run: string | undefined
+  readonly tableId: string
+  readonly runId: string | undefined
 }
 
 /** Saves the filtered table as CSV, or the whole audit as JSON or SARIF. */
-export function SaveMenu({ table, run }: SaveMenuProps) {
-  const [saving, setSaving] = useState<Format | null>(null)
+export function SaveMenu({ tableId, runId }: SaveMenuProps) {
+  const [saveFormat, setSaveFormat] = useState<Format | null>(null)
   return (
     <>
       <Menu
@@ -32,24 +32,24 @@ export function SaveMenu({ table, run }: SaveMenuProps) {
         trigger={<DropdownButton>Save</DropdownButton>}
         entries={[
           ...formats
-            .filter(({ id }) => id === 'csv' || run !== undefined)
+            .filter(({ id }) => id === 'csv' || runId !== undefined)
             .map(format => ({
               id: format.id,
               label: `${format.title}: ${format.description}…`,
-              run: () => setSaving(format),
+              run: () => setSaveFormat(format),
             })),
-          { id: 'copy', label: 'Copy as CSV', icon: <Icon name="copy" />, run: () => void copy(table) },
+          { id: 'copy', label: 'Copy as CSV', icon: <Icon name="copy" />, run: () => void copy(tableId) },
         ]}
       />
-      {saving !== null && (
+      {saveFormat !== null && (
         <SaveInFolder
-          title={`Save results as ${saving.title}`}
+          title={`Save results as ${saveFormat.title}`}
           {...createSaveProps(folder =>
-            saving.id === 'csv' || run === undefined
-              ? engine.call('violations.save', { id: table, folder })
-              : engine.call('admission.saveAudit', { run, format: saving.id, folder }),
+            saveFormat.id === 'csv' || runId === undefined
+              ? engine.call('violations.save', { id: tableId, folder })
+              : engine.call('admission.saveAudit', { run: runId, format: saveFormat.id, folder }),
           )}
-          onClose={() => setSaving(null)}
+          onClose={() => setSaveFormat(null)}
         />
       )}
     </>

@@ -53,15 +53,15 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
           <span className={viewStyles.gap} />
           {view.isLoading && <span className={viewStyles.hint}>Loading reports…</span>}
           <SaveMenu
-            table={view.id}
-            run={audit === null || audit.state === 'invalid' ? undefined : audit.run}
+            tableId={view.id}
+            runId={audit === null || audit.state === 'invalid' ? undefined : audit.run}
           />
         </div>
       )}
-      {view.total > 0 && view.matching === 0 && (
+      {view.total > 0 && view.matchCount === 0 && (
         <NoMatches title="No results match the filter" onReset={() => setQuery(initialQuery)} />
       )}
-      {view.matching > 0 && (
+      {view.matchCount > 0 && (
         <ViolationTable
           key={tableKey}
           {...{ view, isDraft }}
@@ -91,14 +91,14 @@ function SourceNotices({
     others.length > 0 && `Results are also incomplete for ${pluralize(others.length, 'more constraint')}.`,
     run === null && 'Run an audit to list all of them.',
   ]
-  const more =
+  const overflowNote =
     loadErrors.length > 3
       ? [`${pluralize(loadErrors.length - 3, 'more kind')} could not be fully loaded.`]
       : []
   return (
     <>
       {loadErrors.length > 0 && (
-        <Banner tone="unknown">{[...loadErrors.slice(0, 3), ...more].join(' ')}</Banner>
+        <Banner tone="unknown">{[...loadErrors.slice(0, 3), ...overflowNote].join(' ')}</Banner>
       )}
       {first !== undefined && <Banner tone="unknown">{truncationMessages.filter(Boolean).join(' ')}</Banner>}
     </>
@@ -190,11 +190,11 @@ function NoResults({
   if (audit.state !== 'done') return null
   const totals = getCombinedTotals(audit)
   if (totals.findings > 0) return <EmptyState title="No results for the selected policies and namespaces" />
-  const policies = audit.policies + (audit.engines?.policies ?? 0)
+  const policyCount = audit.policies + (audit.engines?.policies ?? 0)
   const isComplete =
     audit.gaps.length + (audit.engines?.gaps.length ?? 0) + view.gaps.length + view.caps.length === 0
   const outcome = isDraft ? describeDraftEffect(totals) : 'No violations found.'
-  if (policies === 0)
+  if (policyCount === 0)
     return isComplete ? (
       <EmptyState
         title="No bound policies"
@@ -211,7 +211,7 @@ function NoResults({
     <EmptyState
       tone={isComplete ? 'good' : 'unknown'}
       title={isComplete ? outcome : 'No violations found in the data that could be loaded.'}
-      detail={`Evaluated ${pluralize(policies, 'policy', 'policies')} against ${pluralize(audit.done, 'object')} (${pluralize(totals.evaluations, 'evaluation')}).`}
+      detail={`Evaluated ${pluralize(policyCount, 'policy', 'policies')} against ${pluralize(audit.done, 'object')} (${pluralize(totals.evaluations, 'evaluation')}).`}
     />
   )
 }

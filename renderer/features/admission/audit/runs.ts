@@ -44,9 +44,9 @@ export function startAudit(key: string, request: AuditRequest): void {
     entry.run = { ...entry.run, ...patch }
     notify()
   }
-  const endedAt = () => runs.get(key)?.run.endedAt ?? Date.now()
+  const getEndTime = () => runs.get(key)?.run.endedAt ?? Date.now()
   const stream = engine.openStream('admission.audit', request, {
-    value: view => update({ view, error: null, endedAt: isAuditRunning(view.state) ? null : endedAt() }),
+    value: view => update({ view, error: null, endedAt: isAuditRunning(view.state) ? null : getEndTime() }),
     end: error =>
       update({ error: error ?? { kind: 'gone', message: 'The audit stopped unexpectedly. Run it again.' } }),
   })

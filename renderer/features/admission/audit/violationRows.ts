@@ -73,7 +73,7 @@ export const groupColumns: Readonly<Record<'policy' | 'namespace', readonly Disp
 /** The table draws a chip from a row's health, which is much faster than a React cell. */
 const healthByTone = { bad: 'degraded', warning: 'progressing', unknown: 'unknown', good: undefined } as const
 
-const rowDefaults = { uid: '', created: 0, deleting: false, changed: 0 }
+const rowDefaults = { uid: '', created: 0, deleting: false, changedAt: 0 }
 
 function toViolationRow(context: ContextId, violation: Violation): Row {
   const { effect, object, objects, message, time, change, count = 1 } = violation
@@ -105,7 +105,7 @@ function toViolationRow(context: ContextId, violation: Violation): Row {
 
 function toGroupRow(
   context: ContextId,
-  { key, name, engine, violations, others, time }: ViolationGroup,
+  { key, name, engine, violationCount, otherCount, time }: ViolationGroup,
 ): Row {
   return {
     ...rowDefaults,
@@ -113,16 +113,25 @@ function toGroupRow(
     context,
     namespace: '',
     name,
-    cells: [engine, violations, others || null, time || null],
+    cells: [engine, violationCount, otherCount || null, time || null],
   }
 }
 
 export function toTableSnapshot(
   context: ContextId,
-  { start, rows, groups, matching, total }: ViolationsView,
+  { start, rows, groups, matchCount, total }: ViolationsView,
 ): TableSnapshot {
   return {
-    ...{ start, matching, total, columns: [], sources: [], changesPerSecond: 0, error: null, isLoaded: true },
+    ...{
+      start,
+      matching: matchCount,
+      total,
+      columns: [],
+      sources: [],
+      changesPerSecond: 0,
+      error: null,
+      isLoaded: true,
+    },
     rows: [
       ...rows.map(row => toViolationRow(context, row)),
       ...groups.map(group => toGroupRow(context, group)),

@@ -186,6 +186,6 @@ function describeCell(cell: ComparisonCell): { readonly tone?: Tone; readonly li
         ? { tone: 'unknown', lines: ['parameters not compared'] }
         : { tone: 'good', lines: ['same'] }
     default:
-      return { lines: [cell.facts.join(' · ')] }
+      return { lines: [cell.fields.join(' · ')] }
   }
 }

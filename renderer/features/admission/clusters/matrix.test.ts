@@ -27,8 +27,15 @@ const binding = (policyName: string, actions: readonly string[]) =>
     spec: { policyName, validationActions: actions },
   }) as unknown as KubeObject
 
-const known = (items: readonly KubeObject[]): ObjectListState => ({ state: 'known', items, staleSince: null })
-const unreadable: ObjectListState = { state: 'unreadable', error: { kind: 'denied', message: 'forbidden' } }
+const loadedList = (items: readonly KubeObject[]): ObjectListState => ({
+  state: 'known',
+  items,
+  staleSince: null,
+})
+const unreadableList: ObjectListState = {
+  state: 'unreadable',
+  error: { kind: 'denied', message: 'forbidden' },
+}
 
 function createCluster(
   context: string,
@@ -36,52 +43,58 @@ function createCluster(
   bindings: readonly KubeObject[] | null = [],
 ): ComparedCluster {
   const snapshot: PolicySnapshot = {
-    policies: { validating: policies === null ? unreadable : known(policies), mutating: known([]) },
-    bindings: { validating: bindings === null ? unreadable : known(bindings), mutating: known([]) },
-    namespaces: known([]),
+    policies: {
+      validating: policies === null ? unreadableList : loadedList(policies),
+      mutating: loadedList([]),
+    },
+    bindings: {
+      validating: bindings === null ? unreadableList : loadedList(bindings),
+      mutating: loadedList([]),
+    },
+    namespaces: loadedList([]),
     served: { resources: [], isComplete: false } as unknown as PolicySnapshot['served'],
-    parameters: () => known([]),
+    parameters: () => loadedList([]),
   }
   return { context, policies: buildPolicyInventory(snapshot), webhooks: null }
 }
 
-const getFirstRowCells = (...members: readonly ComparedCluster[]) =>
-  compareClusters(members)[0]?.cells.map(({ state, differences }) => [state, ...differences])
+const getFirstRowCells = (...clusters: readonly ComparedCluster[]) =>
+  compareClusters(clusters)[0]?.cells.map(({ state, differences }) => [state, ...differences])
 
 describe('compareClusters', () => {
-  const bound = (actions: readonly string[]) => [binding('p', actions)]
+  const createBindings = (actions: readonly string[]) => [binding('p', actions)]
   it.each<[string, ComparedCluster, ComparedCluster, readonly (readonly string[])[]]>([
     [
       'ignores server-set fields and explicit defaults',
-      createCluster('a', [policy({ name: 'p' })], bound(['Deny'])),
-      createCluster('b', [policy({ name: 'p', failurePolicy: 'Fail' })], bound(['Deny'])),
+      createCluster('a', [policy({ name: 'p' })], createBindings(['Deny'])),
+      createCluster('b', [policy({ name: 'p', failurePolicy: 'Fail' })], createBindings(['Deny'])),
       [['reference'], ['same']],
     ],
     [
       'reports a different failurePolicy',
-      createCluster('a', [policy({ name: 'p' })], bound(['Deny'])),
-      createCluster('b', [policy({ name: 'p', failurePolicy: 'Ignore' })], bound(['Deny'])),
+      createCluster('a', [policy({ name: 'p' })], createBindings(['Deny'])),
+      createCluster('b', [policy({ name: 'p', failurePolicy: 'Ignore' })], createBindings(['Deny'])),
       [['reference'], ['different', 'Ignore (reference: Fail)']],
     ],
     [
       'reports different validation actions',
-      createCluster('a', [policy({ name: 'p' })], bound(['Deny'])),
-      createCluster('b', [policy({ name: 'p' })], bound(['Warn'])),
+      createCluster('a', [policy({ name: 'p' })], createBindings(['Deny'])),
+      createCluster('b', [policy({ name: 'p' })], createBindings(['Warn'])),
       [['reference'], ['different', 'Warn (reference: Deny)']],
     ],
     [
       'reports an unbound policy',
-      createCluster('a', [policy({ name: 'p' })], bound(['Deny'])),
+      createCluster('a', [policy({ name: 'p' })], createBindings(['Deny'])),
       createCluster('b', [policy({ name: 'p' })]),
       [['reference'], ['different', 'not bound', 'none (reference: Deny)']],
     ],
     [
       'reports a different expression and version',
-      createCluster('a', [policy({ name: 'p' })], bound(['Deny'])),
+      createCluster('a', [policy({ name: 'p' })], createBindings(['Deny'])),
       createCluster(
         'b',
         [policy({ name: 'p', expression: 'false', apiVersion: 'v1beta1' })],
-        bound(['Deny']),
+        createBindings(['Deny']),
       ),
       [['reference'], ['different', 'v1beta1 (reference: v1)', 'different expressions']],
     ],
@@ -108,7 +121,7 @@ describe('compareClusters', () => {
   it('does not report a policy as unbound if its bindings cannot be listed', () => {
     const [, cell] =
       getFirstRowCells(
-        createCluster('a', [policy({ name: 'p' })], bound(['Deny'])),
+        createCluster('a', [policy({ name: 'p' })], createBindings(['Deny'])),
         createCluster('b', [policy({ name: 'p' })], null),
       ) ?? []
     expect(cell).toContain('bindings unknown')
@@ -143,7 +156,7 @@ it('compares engine policies, and does not report unreadable ones as missing', (
   }
   const template = (constraints: string): CatalogPolicy => ({
     ...{ id: 'ConstraintTemplate/t', engine: 'Gatekeeper', kind: 'ConstraintTemplate', name: 't', ref },
-    ...{ resourceRules: [], excludedRules: [], rules: [], bindings: [], facts: [], problems: [], tools: [] },
+    ...{ resourceRules: [], excludedRules: [], rules: [], bindings: [], fields: [], problems: [], tools: [] },
     digests: { spec: 'a', constraints, exceptions: 'none' },
   })
   const cluster = (context: string, catalog: Partial<PolicyCatalog>): ComparedCluster => ({

@@ -35,9 +35,9 @@ interface Fingerprint {
   readonly related?: ComparisonCell['related']
   readonly hasParameters?: boolean
   /** Values that are displayed individually. */
-  readonly facts: Readonly<Record<string, string>>
+  readonly fields: Readonly<Record<string, string>>
   /** All other fields, keyed by label and serialized for comparison only. */
-  readonly parts: Readonly<Record<string, string>>
+  readonly digests: Readonly<Record<string, string>>
 }
 
 export type CellState =
@@ -59,7 +59,7 @@ export interface ComparisonCell {
   /** True if the policy uses parameters. They are not compared, so equal policies may still differ. */
   readonly hasParameters?: boolean | undefined
   /** Values to display, e.g. `Fail`, `Deny`. */
-  readonly facts: readonly string[]
+  readonly fields: readonly string[]
   /** Differences from the reference, e.g. `Ignore (reference: Fail)`. */
   readonly differences: readonly string[]
 }
@@ -100,14 +100,14 @@ export function compareClusters(clusters: readonly ComparedCluster[]): readonly 
     rowsById.set(id, row)
   }
   // Skip admission policies that Kyverno or Gatekeeper generated, because their source policies are compared.
-  const generated = new Set(
+  const generatedIds = new Set(
     clusters
       .flatMap(({ catalog }) => catalog?.policies ?? [])
       .flatMap(({ aliases = [] }) => aliases.slice(0, 1)),
   )
   for (const { context, policies, webhooks, catalog } of clusters) {
     for (const entry of policies?.policies ?? [])
-      if (!generated.has(entry.id))
+      if (!generatedIds.has(entry.id))
         addEntry(context, identifyPolicy(entry), fingerprintPolicy(entry, policies))
     for (const policy of catalog?.policies ?? []) {
       const { ref, digests } = policy
@@ -116,8 +116,8 @@ export function compareClusters(clusters: readonly ComparedCluster[]): readonly 
       addEntry(context, identifyEnginePolicy(policy), {
         ref,
         related: getRelatedRefs(policy),
-        facts: { action },
-        parts: digests,
+        fields: { action },
+        digests,
       })
     }
     for (const entry of webhooks?.webhooks ?? [])
@@ -151,15 +151,15 @@ function buildRow(
         context,
         state: getMissingState(cluster, kind, engineKind),
         ref: null,
-        facts: [],
+        fields: [],
         differences: [],
       }
     const differences =
       context === reference || baseline === undefined ? [] : findDifferences(fingerprint, baseline)
     const state = context === reference ? 'reference' : differences.length === 0 ? 'same' : 'different'
-    const displayValues = Object.values(fingerprint.facts).filter(value => value !== '')
+    const displayValues = Object.values(fingerprint.fields).filter(value => value !== '')
     const { ref, related, hasParameters } = fingerprint
-    return { context, state, ref, related, hasParameters, facts: displayValues, differences }
+    return { context, state, ref, related, hasParameters, fields: displayValues, differences }
   })
   const hasDifferences = cells.some(({ state }) => state === 'absent' || state === 'different')
   return { id, kind, name, configuration, cells, hasDifferences }
@@ -227,13 +227,13 @@ function fingerprintPolicy(
     ref,
     related: isUnreadable ? undefined : policyBindings.map(binding => binding.ref),
     hasParameters: Boolean(policy.paramKind),
-    facts: {
+    fields: {
       failure: policy.failurePolicy.value,
       bound: isUnreadable ? 'bindings unknown' : policyBindings.length === 0 ? 'not bound' : '',
       action: formatActions(policy, policyBindings),
       version: formatVersion(policy.apiVersion),
     },
-    parts: {
+    digests: {
       expressions: serialize([policy.validations, policy.mutations, policy.auditAnnotations]),
       variables: serialize(policy.variables),
       'match conditions': serialize(policy.matchConditions),
@@ -263,12 +263,12 @@ function fingerprintWebhook({ webhook, ref }: WebhookEntry): Fingerprint {
   return {
     ref,
     related: [],
-    facts: {
+    fields: {
       failure: webhook.failurePolicy.value,
       timeout: `${webhook.timeoutSeconds.value} s`,
       version: formatVersion(webhook.apiVersion),
     },
-    parts: {
+    digests: {
       rules: serialize(webhook.rules),
       'namespace selector': serialize(webhook.namespaceSelector),
       'object selector': serialize(webhook.objectSelector),
@@ -294,18 +294,18 @@ function serialize(value: unknown): string {
 }
 
 function findDifferences(current: Fingerprint, baseline: Fingerprint): readonly string[] {
-  const differences = Object.keys(current.facts).flatMap(key => {
-    const [value = '', referenceValue = ''] = [current.facts[key], baseline.facts[key]]
+  const differences = Object.keys(current.fields).flatMap(key => {
+    const [value = '', referenceValue = ''] = [current.fields[key], baseline.fields[key]]
     return value === referenceValue ? [] : [formatDifference(key, value, referenceValue)]
   })
-  const changedFields = Object.keys(current.parts).filter(key => {
+  const changedFields = Object.keys(current.digests).filter(key => {
     // An unbound policy is reported separately.
     if (
       ['bindings', 'constraints', 'exceptions'].includes(key) &&
-      (current.parts[key] === '' || baseline.parts[key] === '')
+      (current.digests[key] === '' || baseline.digests[key] === '')
     )
       return false
-    return current.parts[key] !== baseline.parts[key]
+    return current.digests[key] !== baseline.digests[key]
   })
   return changedFields.length === 0 ? differences : [...differences, `different ${changedFields.join(', ')}`]
 }

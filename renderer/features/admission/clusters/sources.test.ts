@@ -8,7 +8,7 @@ const kinds = [
   'ValidatingAdmissionPolicyBinding',
   'ValidatingWebhookConfiguration',
 ]
-const member = (states: readonly Partial<SourceNote>[]): ComparedCluster => {
+const createCluster = (states: readonly Partial<SourceNote>[]): ComparedCluster => {
   const sources = states.map((overrides, index) => ({
     kind: kinds[index] ?? 'Namespace',
     state: 'live',
@@ -24,21 +24,23 @@ const denied = { state: 'unreadable', error: { kind: 'denied', message: 'forbidd
 
 describe('cluster source status', () => {
   it('is loading until every policy and webhook kind has loaded', () => {
-    expect(isClusterLoading(member([{}, {}, { state: 'loading' }]))).toBe(true)
-    expect(isClusterLoading({ ...member([]), webhooks: null })).toBe(true)
-    expect(isClusterLoading(member([{}, {}, {}, { state: 'loading' }]))).toBe(false)
+    expect(isClusterLoading(createCluster([{}, {}, { state: 'loading' }]))).toBe(true)
+    expect(isClusterLoading({ ...createCluster([]), webhooks: null })).toBe(true)
+    expect(isClusterLoading(createCluster([{}, {}, {}, { state: 'loading' }]))).toBe(false)
   })
 
   it('reports the kinds that could not be listed', () => {
-    expect(describeMissingKinds(member([{}, denied, denied]))).toBe(
+    expect(describeMissingKinds(createCluster([{}, denied, denied]))).toBe(
       'could not list ValidatingAdmissionPolicyBinding and ValidatingWebhookConfiguration objects. The missing objects are shown as unknown.',
     )
-    expect(describeMissingKinds(member([{}, {}, {}, denied]))).toBeNull()
+    expect(describeMissingKinds(createCluster([{}, {}, {}, denied]))).toBeNull()
   })
 
   it('reports the earliest time that a kind became stale', () => {
-    expect(getStaleSince(member([{ state: 'stale', since: 7 }, { state: 'stale', since: 5 }, {}]))).toBe(5)
-    expect(getStaleSince(member([{}]))).toBeNull()
+    expect(
+      getStaleSince(createCluster([{ state: 'stale', since: 7 }, { state: 'stale', since: 5 }, {}])),
+    ).toBe(5)
+    expect(getStaleSince(createCluster([{}]))).toBeNull()
   })
 })
 

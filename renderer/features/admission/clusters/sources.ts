@@ -7,10 +7,12 @@ import type { ComparedCluster } from './matrix.ts'
 
 /** Returns the load status of each compared kind. Namespaces and policy parameters are not compared. */
 export function getRowSources({ policies, webhooks, catalog }: ComparedCluster): readonly SourceNote[] {
-  const all = [policies, webhooks, catalog].flatMap(item => item?.sources ?? [])
+  const sources = [policies, webhooks, catalog].flatMap(item => item?.sources ?? [])
   return [
     ...new Map(
-      all.filter(({ kind }) => kind !== 'Namespace' && kind !== 'Parameter').map(item => [item.kind, item]),
+      sources
+        .filter(({ kind }) => kind !== 'Namespace' && kind !== 'Parameter')
+        .map(item => [item.kind, item]),
     ).values(),
   ]
 }

@@ -37,7 +37,8 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
     [namespaces, namespace],
   )
   if (allRows === null) return <Pending subject="coverage" error={error} />
-  const show = (name: string): void => navigate(formatAddress({ view: 'coverage', context, namespace: name }))
+  const openNamespace = (name: string): void =>
+    navigate(formatAddress({ view: 'coverage', context, namespace: name }))
   const reset = (): void => {
     setText('')
     setEngine('')
@@ -58,9 +59,9 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
           choices={namespaces?.map(({ name }) => name) ?? []}
           allowsCustomValue={namespaces === null}
           value={namespace}
-          onChange={show}
+          onChange={openNamespace}
         />
-        {namespace !== '' && <Button onPress={() => show('')}>Show matrix</Button>}
+        {namespace !== '' && <Button onPress={() => openNamespace('')}>Show matrix</Button>}
       </div>
       {rows.length === 0 ? (
         <NoMatches title="No policies or webhooks match the filter" onReset={reset} />
@@ -72,7 +73,7 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
           <CoverageList key={namespace} context={context} rows={rows} namespace={selectedNamespace} />
         </div>
       ) : namespaces?.length ? (
-        <MatrixPane {...{ context, rows, namespaces }} onOpenNamespace={show} />
+        <MatrixPane {...{ context, rows, namespaces }} onOpenNamespace={openNamespace} />
       ) : (
         <EmptyState
           tone="unknown"
@@ -87,8 +88,8 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
 function filterRows(rows: readonly CoverageRow[], text: string, engine: string): readonly CoverageRow[] {
   const words = text.toLowerCase().split(/\s+/)
   return rows.filter(row => {
-    const terms = `${row.name} ${row.engine} ${row.resources}`.toLowerCase()
-    return (engine === '' || row.engine === engine) && words.every(word => terms.includes(word))
+    const searchText = `${row.name} ${row.engine} ${row.resources}`.toLowerCase()
+    return (engine === '' || row.engine === engine) && words.every(word => searchText.includes(word))
   })
 }
 

@@ -20,7 +20,7 @@ export function SettingValue({ setting, unit = '' }: SettingValueProps) {
 }
 
 /** Lists an object's field managers, most recent first. */
-export function Writers({ writers }: { readonly writers: readonly Writer[] }) {
+export function FieldManagers({ writers }: { readonly writers: readonly Writer[] }) {
   if (writers.length === 0) return <span className="secondary-text">not recorded</span>
   return (
     <>

@@ -76,7 +76,7 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
           <Engines
             context={context}
             engines={value.engines}
-            isLoading={value.loading > 0}
+            isLoading={value.pendingCount > 0}
             loadErrors={formatLoadErrors(value)}
           />
         )}
@@ -187,7 +187,7 @@ function getScopeNotes(view: FindingsResult): readonly string[] {
 /** Distinguishes a clean result from an incomplete check. */
 function NoFindings({ context, view }: { readonly context: ContextId; readonly view: FindingsResult }) {
   const unreadable = view.sources.filter(({ state }) => state === 'unreadable')
-  if (view.loading > 0 || view.sources.some(({ state }) => state === 'loading'))
+  if (view.pendingCount > 0 || view.sources.some(({ state }) => state === 'loading'))
     return <EmptyState title="Checking admission configuration…" detail={formatProgress(view)} />
   if (unreadable.length > 0)
     return (

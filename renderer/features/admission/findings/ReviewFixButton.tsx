@@ -25,12 +25,12 @@ export function ReviewFixButton({ context, diff }: ReviewFixButtonProps): ReactN
 }
 
 function planFix(context: ContextId, { object: { kind, ref }, operations }: FixDiff): Promise<Plan> {
-  const created = operations.find(({ path }) => path === '')
-  if (created === undefined)
+  const rootOperation = operations.find(({ path }) => path === '')
+  if (rootOperation === undefined)
     return engine.call('writes.planPatch', { context, kind, ref, patch: JSON.stringify(operations) })
   return engine.call('writes.plan', {
     context,
-    text: JSON.stringify(created.value),
+    text: JSON.stringify(rootOperation.value),
     draft: null,
     method: { type: 'create' },
     namespace: ref.namespace,

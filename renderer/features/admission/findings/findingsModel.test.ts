@@ -38,8 +38,8 @@ const view: FindingsView = {
   omitted: 0,
   sources: [],
   notes: [],
-  loading: 0,
-  trials: { done: 0, total: 0 },
+  pendingCount: 0,
+  sampleRuns: { done: 0, total: 0 },
   engines: [
     {
       id: 'kyverno',
@@ -55,7 +55,7 @@ const view: FindingsView = {
   metrics: { state: 'notRead', reason: '' },
 }
 
-const keys = (filter: Partial<typeof noFilter>) =>
+const getMatchingKeys = (filter: Partial<typeof noFilter>) =>
   filterFindings(view, { ...noFilter, ...filter }).map(({ key }) => key)
 
 describe('findings', () => {
@@ -66,7 +66,7 @@ describe('findings', () => {
     [{ text: 'images unmatched' }, []],
     [{ engine: 'kyverno' }, ['a']],
     [{ engine: 'unknown-engine' }, []],
-  ])('filters by %j to %j', (filter, expected) => expect(keys(filter)).toEqual(expected))
+  ])('filters by %j to %j', (filter, expected) => expect(getMatchingKeys(filter)).toEqual(expected))
 
   it('groups by title and severity but counts each finding', () => {
     const duplicates = view.findings.map(item => ({ ...item, id: 'service-missing' as const, title: 'Same' }))
@@ -79,8 +79,8 @@ describe('findings', () => {
 
   it('formats the check progress', () => {
     expect(formatProgress(view)).toBe('')
-    expect(formatProgress({ ...view, loading: 3 })).toBe('Loading 3 more resources…')
-    expect(formatProgress({ ...view, trials: { done: 4, total: 9 } })).toContain('4 of 9')
+    expect(formatProgress({ ...view, pendingCount: 3 })).toBe('Loading 3 more resources…')
+    expect(formatProgress({ ...view, sampleRuns: { done: 4, total: 9 } })).toContain('4 of 9')
   })
 
   it('lists the additional checks and reports unavailable metrics', () => {

@@ -75,8 +75,9 @@ export function countBySeverity(findings: readonly Finding[]): Readonly<Record<F
 }
 
 /** Describes the work in progress. Returns an empty string when all checks are done. */
-export function formatProgress({ loading, trials: expressionTests }: FindingsView): string {
-  if (loading > 0) return `Loading ${loading} more ${loading === 1 ? 'resource' : 'resources'}…`
+export function formatProgress({ pendingCount, sampleRuns: expressionTests }: FindingsView): string {
+  if (pendingCount > 0)
+    return `Loading ${pendingCount} more ${pendingCount === 1 ? 'resource' : 'resources'}…`
   return expressionTests.done < expressionTests.total
     ? `Testing expressions on existing objects: ${expressionTests.done} of ${expressionTests.total}`
     : ''
@@ -86,7 +87,7 @@ export function formatProgress({ loading, trials: expressionTests }: FindingsVie
 export function formatExtraChecks({
   metrics,
   sources,
-  trials: expressionTests,
+  sampleRuns: expressionTests,
   ...options
 }: FindingsView): string {
   const isLoaded = (kind: string): boolean =>

@@ -187,7 +187,7 @@ const overlayField = StateField.define<OverlayState>({
   update: (current, transaction) => {
     for (const effect of transaction.effects)
       if (effect.is(setOverlay))
-        return { overlay: effect.value, marks: overlayMarks(effect.value, transaction.newDoc.length) }
+        return { overlay: effect.value, marks: buildOverlayMarks(effect.value, transaction.newDoc.length) }
     return transaction.docChanged
       ? { overlay: noOverlay, marks: current.marks.map(transaction.changes) }
       : current
@@ -195,7 +195,7 @@ const overlayField = StateField.define<OverlayState>({
   provide: field => EditorView.decorations.from(field, ({ marks }) => marks),
 })
 
-function overlayMarks({ issues, lines }: Overlay, length: number): DecorationSet {
+function buildOverlayMarks({ issues, lines }: Overlay, length: number): DecorationSet {
   const marks = issues
     .filter(({ end }) => end <= length)
     .map(({ start, end, message }) =>

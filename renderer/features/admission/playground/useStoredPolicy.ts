@@ -17,11 +17,11 @@ export function useStoredPolicy(context: ContextId, { type, text, from }: Playgr
   const ref: ObjectRef | null = inventory?.policies.find(({ id }) => id === from)?.ref ?? null
   const { value, error } = useStream('objects.watch', !shouldLoad || ref === null ? null : { context, ref })
   const object = value?.object ?? null
-  const stored = useMemo(() => (object === null ? null : printYaml(withoutServerFields(object))), [object])
+  const yaml = useMemo(() => (object === null ? null : printYaml(withoutServerFields(object))), [object])
   if (!shouldLoad) return { text: null, problem: null }
-  if (error !== null) return { text: stored, problem: error.message }
+  if (error !== null) return { text: yaml, problem: error.message }
   if (value?.status.phase === 'failed') return { text: null, problem: value.status.error.message }
   const isMissing =
     inventory !== null && ref === null && inventory.sources.every(({ state }) => state !== 'loading')
-  return { text: stored, problem: isMissing ? `Policy ${from.replace(/^\w+\//, '')} not found.` : null }
+  return { text: yaml, problem: isMissing ? `Policy ${from.replace(/^\w+\//, '')} not found.` : null }
 }

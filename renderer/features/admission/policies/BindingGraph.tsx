@@ -30,14 +30,14 @@ export function BindingGraph({
     () => [buildBindingGraph(policy, namespaces, getPolicyViolations(policy, results))],
     [policy, namespaces, results],
   )
-  const rows = Math.min(policy.bindings.length, maxRows)
-  const open = (node: string): void => {
-    const binding = policy.bindings.find(({ id }) => node.endsWith(` ${id}`))
+  const rowCount = Math.min(policy.bindings.length, maxRows)
+  const open = (nodeId: string): void => {
+    const binding = policy.bindings.find(({ id }) => nodeId.endsWith(` ${id}`))
     const { ref } = binding ?? policy
     if (ref) navigate(addressOf.object(context, ref))
   }
   return (
-    <div className={styles.graph} style={{ height: rows * rowHeightPx + 42 }}>
+    <div className={styles.graph} style={{ height: rowCount * rowHeightPx + 42 }}>
       <GraphView
         {...selection}
         isCompact

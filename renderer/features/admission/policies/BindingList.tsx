@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Chip, type Definition, DefinitionList, definitions, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { ruleMatrix } from '#shared/admission/model/format.ts'
+import { buildRuleMatrix } from '#shared/admission/model/format.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
@@ -55,19 +55,19 @@ function getBindingDetails(
   names: readonly string[] | null,
 ): Definition[] {
   const { namespaces, parameter, limits } = binding
-  const links = (refs: readonly ObjectRef[]) => <Links context={context} refs={refs} />
+  const renderLinks = (refs: readonly ObjectRef[]) => <Links context={context} refs={refs} />
   const details = definitions({
     Scope: formatBindingScope(binding),
-    Namespaces: namespaces?.length && (names === null ? 'Unknown' : links(names.map(namespaceRef))),
+    Namespaces: namespaces?.length && (names === null ? 'Unknown' : renderLinks(names.map(namespaceRef))),
     Limits: limits.join(' '),
     Parameter: parameter?.refs.length
-      ? links(parameter.refs)
+      ? renderLinks(parameter.refs)
       : parameter && `${parameter.kind} ${parameter.name} (${parameter.state})`,
   })
-  return [...details, ...toDefinitions(binding.facts)]
+  return [...details, ...toDefinitions(binding.fields)]
 }
 
-export function toDefinitions(details: CatalogPolicy['facts']): Definition[] {
+export function toDefinitions(details: CatalogPolicy['fields']): Definition[] {
   return details.map(({ term, text }) => ({ term, description: text }))
 }
 
@@ -100,7 +100,7 @@ export function ResourceRules({ name, source }: ResourceRulesProps): ReactNode {
       {source.resourceRules.length > 0 && (
         <RuleMatrix
           label={`Resources of ${name}`}
-          rows={ruleMatrix(source.resourceRules, skippedOperations)}
+          rows={buildRuleMatrix(source.resourceRules, skippedOperations)}
         />
       )}
       {source.excludedRules.length > 0 && (
@@ -108,7 +108,7 @@ export function ResourceRules({ name, source }: ResourceRulesProps): ReactNode {
           <p className="note-text">Excluded</p>
           <RuleMatrix
             label={`Resources excluded by ${name}`}
-            rows={ruleMatrix(source.excludedRules)}
+            rows={buildRuleMatrix(source.excludedRules)}
             isExclusion
           />
         </>

@@ -60,8 +60,8 @@ export function PoliciesView({ context, selection }: PoliciesViewProps): ReactNo
 
 /** Keeps the first four Forbidden errors. Gatekeeper would otherwise add one per template. */
 function limitForbiddenErrors(sources: PolicyCatalog['sources']): PolicyCatalog['sources'] {
-  const repeated = sources.filter(({ error }) => error?.kind === 'denied').slice(4)
-  return sources.filter(source => !repeated.includes(source))
+  const extraSources = sources.filter(({ error }) => error?.kind === 'denied').slice(4)
+  return sources.filter(source => !extraSources.includes(source))
 }
 
 function matchesSelection(
@@ -73,11 +73,11 @@ function matchesSelection(
 }
 
 function findLinkedKey(rows: readonly PolicyRow[], selection: PolicySelection): string | null {
-  const urlSelection = rows.filter(({ policy }) => matchesSelection(policy, selection))
+  const matches = rows.filter(({ policy }) => matchesSelection(policy, selection))
   // Compare case-insensitively: violation links use the template name, which is the lowercased kind.
   return (
-    (urlSelection.find(({ key }) => key.toLowerCase() === selection.binding.toLowerCase()) ?? urlSelection[0])
-      ?.key ?? null
+    (matches.find(({ key }) => key.toLowerCase() === selection.binding.toLowerCase()) ?? matches[0])?.key ??
+    null
   )
 }
 
@@ -94,9 +94,9 @@ interface PolicyBodyProps extends PoliciesViewProps {
 function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps): ReactNode {
   const results = usePolicyResults(context)
   const allRows = useMemo(() => buildPolicyRows(catalog, results, isOutdated), [catalog, results, isOutdated])
-  const urlSelection = selection && findLinkedKey(allRows, selection)
+  const linkedKey = selection && findLinkedKey(allRows, selection)
   const [{ filter, selectedKey }, updateSelection] = useLinkedSelection(
-    urlSelection,
+    linkedKey,
     noFilter,
     addressOf.policies(context),
   )
@@ -120,12 +120,12 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
   )
   return (
     <>
-      {selection && urlSelection === null && (
+      {selection && linkedKey === null && (
         <NotFoundBanner subject={formatSelection(selection)} sources={catalog.sources} />
       )}
       <PolicyToolbar
         {...{ context, catalog, filter }}
-        count={`${rows.length} of ${allRows.length}`}
+        countText={`${rows.length} of ${allRows.length}`}
         onChange={next => updateSelection({ filter: next })}
       />
       {filter.namespace !== '' && (
@@ -164,7 +164,7 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
               policy={catalog.policies.find(({ id }) => id === selected.policy.id) ?? selected.policy}
               constraint={key === selected.policy.id ? undefined : selected.policy.bindings[0]}
               namespaces={catalog.namespaces}
-              selection={urlSelection ? selection : undefined}
+              selection={linkedKey ? selection : undefined}
             />
           }
         />

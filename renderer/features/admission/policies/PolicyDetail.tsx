@@ -79,7 +79,7 @@ export function PolicyDetail({
         )}
         <div className={styles.columns}>
           <div className="stack gap-4">
-            <PolicyRules policy={policy} marked={selection?.rules ?? []} />
+            <PolicyRules policy={policy} markedPaths={selection?.rules ?? []} />
             {policy.resourceRules.length > 0 && (
               <Section title="Match">
                 <ResourceRules name={policy.name} source={policy} />
@@ -89,7 +89,7 @@ export function PolicyDetail({
                       term: 'Trace',
                       description: <RequestLinks context={context} rules={policy.resourceRules} />,
                     },
-                    ...toDefinitions(policy.facts),
+                    ...toDefinitions(policy.fields),
                   ]}
                 />
               </Section>

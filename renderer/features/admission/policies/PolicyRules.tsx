@@ -7,17 +7,17 @@ import styles from '../detail/Detail.module.css'
 interface PolicyRulesProps {
   readonly policy: CatalogPolicy
   /** Paths of the rules to mark, such as `validations[1]`. */
-  readonly marked: readonly string[]
+  readonly markedPaths: readonly string[]
 }
 
-export function PolicyRules({ policy: { rules, check }, marked }: PolicyRulesProps): ReactNode {
+export function PolicyRules({ policy: { rules, check }, markedPaths }: PolicyRulesProps): ReactNode {
   if (rules.length === 0) return null
   const mark =
-    marked.length === 1 ? 'Matches the error' : `One of ${marked.length} rules that match the error`
+    markedPaths.length === 1 ? 'Matches the error' : `One of ${markedPaths.length} rules that match the error`
   return (
     <Section title="Rules" aside={check && <Chip tone={check.tone}>{check.label}</Chip>}>
       {rules.map(rule => (
-        <Rule key={rule.path} rule={rule} mark={marked.includes(rule.path) ? mark : undefined} />
+        <Rule key={rule.path} rule={rule} mark={markedPaths.includes(rule.path) ? mark : undefined} />
       ))}
       {check?.detail && <p className="note-text">{check.detail}</p>}
     </Section>

@@ -11,11 +11,17 @@ import { getResourceChoices, type PolicyFilter } from './policyRows.ts'
 interface PolicyToolbarProps extends ContextProps {
   readonly catalog: PolicyCatalog
   readonly filter: PolicyFilter
-  readonly count: string
+  readonly countText: string
   readonly onChange: (filter: PolicyFilter) => void
 }
 
-export function PolicyToolbar({ context, catalog, filter, count, onChange }: PolicyToolbarProps): ReactNode {
+export function PolicyToolbar({
+  context,
+  catalog,
+  filter,
+  countText,
+  onChange,
+}: PolicyToolbarProps): ReactNode {
   const { policies, namespaces } = catalog
   const field = fieldProps(filter, onChange)
   return (
@@ -35,7 +41,7 @@ export function PolicyToolbar({ context, catalog, filter, count, onChange }: Pol
         {...field('resource')}
       />
       <span className={styles.gap} />
-      <span className={styles.hint}>{count}</span>
+      <span className={styles.hint}>{countText}</span>
       <CreatePolicyButton context={context} />
     </div>
   )

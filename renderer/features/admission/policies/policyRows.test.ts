@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { buildPolicyCatalog } from '#shared/policy/catalog/catalog.ts'
 import { buildNativeCatalog } from '#shared/policy/catalog/native.ts'
-import { binding, known, namespace, policy, served } from '#test/support/admission/cluster.ts'
+import { binding, knownList, namespace, policy, servedApis } from '#test/support/admission/cluster.ts'
 import { buildPolicyRows, filterRows, noFilter } from './policyRows.ts'
 import type { PolicyResults } from './violations.ts'
 
@@ -12,29 +12,37 @@ const rule = (operation: string, resource: string) => ({
 })
 const namespacesColumn = 5
 const violationsColumn = 6
-const namespaces = known(namespace('ci'), namespace('shop', { tier: 'prod' }))
-const prod = { matchResources: { namespaceSelector: { matchLabels: { tier: 'prod' } } } }
+const namespaces = knownList(namespace('ci'), namespace('shop', { tier: 'prod' }))
+const prodSelector = { matchResources: { namespaceSelector: { matchLabels: { tier: 'prod' } } } }
 const catalog = buildPolicyCatalog(namespaces, [
   buildNativeCatalog({
     policies: {
-      validating: known(
+      validating: knownList(
         policy('all', rule('CREATE', '*')),
         policy('no-delete', rule('DELETE', 'configmaps')),
         policy('unbound'),
       ),
-      mutating: known(),
+      mutating: knownList(),
     },
-    bindings: { validating: known(binding('a', 'all', prod), binding('b', 'no-delete')), mutating: known() },
+    bindings: {
+      validating: knownList(binding('a', 'all', prodSelector), binding('b', 'no-delete')),
+      mutating: knownList(),
+    },
     namespaces,
-    served,
-    parameters: () => known(),
+    served: servedApis,
+    parameters: () => knownList(),
   }),
 ])
 
 function createResults(view: object, request: object = {}, counts: readonly object[] = []): PolicyResults {
-  const done = { run: 'a', state: 'done', durationMs: 10, gaps: [], totals: { omitted: 0 } }
+  const finishedView = { run: 'a', state: 'done', durationMs: 10, gaps: [], totals: { omitted: 0 } }
   return {
-    run: { request: { context: 'c', ...request }, view: { ...done, ...view }, error: null, endedAt: 100 },
+    run: {
+      request: { context: 'c', ...request },
+      view: { ...finishedView, ...view },
+      error: null,
+      endedAt: 100,
+    },
     summary: { run: 'a', gaps: [], counts },
   } as unknown as PolicyResults
 }
@@ -43,7 +51,9 @@ const counts = (count: number, rest: object = {}) => [
 ]
 
 it('lists problems first and counts namespaces', () => {
-  expect(buildPolicyRows(catalog, null, false).map(({ name, cells }) => [name, cells[namespacesColumn]])).toEqual([
+  expect(
+    buildPolicyRows(catalog, null, false).map(({ name, cells }) => [name, cells[namespacesColumn]]),
+  ).toEqual([
     ['unbound', '–'],
     ['all', '1 of 2'],
     ['no-delete', 'All'],

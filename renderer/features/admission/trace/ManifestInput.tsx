@@ -29,7 +29,7 @@ export function ManifestInput({
   focusCount,
 }: ManifestInputProps) {
   const container = useRef<HTMLDivElement>(null)
-  const marked = useMemo(() => {
+  const highlight = useMemo(() => {
     if (problem !== null || mark === undefined || text.length > maxMarkedLength) return problem
     return { line: findPathPosition(text, 0, mark.path).line, message: mark.step.reason }
   }, [text, problem, mark])
@@ -39,8 +39,8 @@ export function ManifestInput({
     if (focusCount === 0 || !editor) return
     editor.focus()
     const { doc } = editor.state
-    if (marked !== null && marked.line <= doc.lines)
-      editor.dispatch({ selection: { anchor: doc.line(marked.line).to }, scrollIntoView: true })
+    if (highlight !== null && highlight.line <= doc.lines)
+      editor.dispatch({ selection: { anchor: doc.line(highlight.line).to }, scrollIntoView: true })
   }, [focusCount])
   return (
     <div ref={container} className="pane">
@@ -48,7 +48,7 @@ export function ManifestInput({
         label="Object YAML"
         text={text}
         onChange={onChange}
-        problem={marked}
+        problem={highlight}
         placeholder={placeholder}
       />
     </div>

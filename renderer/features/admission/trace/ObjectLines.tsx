@@ -27,21 +27,21 @@ const signs = { same: ' ', added: '+', removed: '−' } as const
 export function ObjectLines({ lines, object, steps, marks, showDefaults }: ObjectLinesProps) {
   const [expandedFolds, setExpandedFolds] = useState<ReadonlySet<number>>(new Set())
   const container = useRef<HTMLDivElement>(null)
-  const marked = useMemo(() => getLineMarks(lines, object, marks), [lines, object, marks])
+  const lineMarks = useMemo(() => getLineMarks(lines, object, marks), [lines, object, marks])
   const rows = useMemo(() => {
     const isNotable = (line: DiffLine, index: number): boolean => {
       const step = steps[line.step ?? -1]
-      if (marked.has(index)) return true
+      if (lineMarks.has(index)) return true
       if (step === undefined) return false
-      return showDefaults || (marked.size > 0 ? isPolicyOrWebhook(step) : step.phase !== 'schema')
+      return showDefaults || (lineMarks.size > 0 ? isPolicyOrWebhook(step) : step.phase !== 'schema')
     }
     return foldLines(lines, isNotable).flatMap(({ type, from, to }) =>
       type === 'fold' && !expandedFolds.has(from)
         ? [{ index: from, foldedCount: to - from }]
         : Array.from({ length: to - from }, (_, offset) => ({ index: from + offset, foldedCount: 0 })),
     )
-  }, [lines, steps, marked, expandedFolds, showDefaults])
-  const [firstMark] = marked.keys()
+  }, [lines, steps, lineMarks, expandedFolds, showDefaults])
+  const [firstMark] = lineMarks.keys()
   // biome-ignore lint/correctness/useExhaustiveDependencies: opening a fold must not scroll
   useEffect(() => {
     const table = container.current?.querySelector('[role=table]')
@@ -64,8 +64,9 @@ export function ObjectLines({ lines, object, steps, marks, showDefaults }: Objec
             )
           const step = steps[line.step ?? -1]
           const previous = rows[row - 1]?.foldedCount === 0 ? lines[index - 1] : undefined
-          const isFirst = previous?.step !== line.step || previous.kind !== line.kind || marked.has(index - 1)
-          const mark = marked.get(index)
+          const isFirst =
+            previous?.step !== line.step || previous.kind !== line.kind || lineMarks.has(index - 1)
+          const mark = lineMarks.get(index)
           const isDefault = step?.phase === 'schema' && !showDefaults && line.kind === 'added'
           const label = mark?.label ?? (step !== undefined && isFirst ? getChangeSource(step, line) : '')
           const variant = mark === undefined ? (isDefault ? 'default' : line.kind) : mark.variant

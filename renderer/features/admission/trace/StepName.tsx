@@ -14,12 +14,12 @@ export function StepName({ step, links, tabIndex }: StepNameProps) {
   const href = getStepUrl(step, links)
   const title = visibleText(getStepTitle(step))
   if (href === undefined) return title
-  const isOwnLink = isPolicyOrWebhook(step)
+  const isTitleLinked = isPolicyOrWebhook(step)
   return (
     <>
-      {!isOwnLink && `${title} `}
+      {!isTitleLinked && `${title} `}
       <a href={href} tabIndex={tabIndex}>
-        {isOwnLink ? title : step.name}
+        {isTitleLinked ? title : step.name}
       </a>
     </>
   )

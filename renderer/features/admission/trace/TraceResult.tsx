@@ -40,7 +40,7 @@ export function TraceResult({ context, request, subject, text, onText }: TraceRe
     },
     [selectStep, activeTrace, setEditing],
   )
-  const invalid = state.view?.state === 'invalid' ? state.view : null
+  const invalidView = state.view?.state === 'invalid' ? state.view : null
   const steps = activeTrace !== null && (
     <StepList
       groups={model.groups}
@@ -61,14 +61,14 @@ export function TraceResult({ context, request, subject, text, onText }: TraceRe
   )
   return (
     <div className={styles.result}>
-      {trace !== null && invalid !== null && (
-        <Banner tone="warning">{`${formatManifestError(resolved, invalid)} Showing the trace for the previous input.`}</Banner>
+      {trace !== null && invalidView !== null && (
+        <Banner tone="warning">{`${formatManifestError(resolved, invalidView)} Showing the trace for the previous input.`}</Banner>
       )}
       {trace !== null && verdict !== null && (
         <div
           className={styles.summary}
-          data-outdated={invalid !== null}
-          aria-busy={state.isOutdated && invalid === null}
+          data-outdated={invalidView !== null}
+          aria-busy={state.isOutdated && invalidView === null}
         >
           <VerdictBanner verdict={verdict} request={request} links={links} />
           {trace.pods !== undefined && <WorkloadTabs model={model} trace={trace} pods={trace.pods} />}

@@ -17,17 +17,17 @@ interface TraceViewProps extends ContextProps {
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
 /** Traces an object through admission. Without an object, shows which policies and webhooks match a kind. */
-export function TraceView({ context, question }: TraceViewProps) {
-  const { object, resource, namespace, name } = question
+export function TraceView({ context, question: query }: TraceViewProps) {
+  const { object, resource, namespace, name } = query
   const text = object.type === 'stored' ? null : object.type === 'text' ? object.text : ''
   const hasObject = text === null ? name !== '' && resource !== null : text.trim() !== ''
   const request = useRequest(
     context,
-    hasObject ? question : { ...question, resource: resource ?? pods, name: '', object: { type: 'unknown' } },
+    hasObject ? query : { ...query, resource: resource ?? pods, name: '', object: { type: 'unknown' } },
   )
   const { discovery, resolved } = request
   const updateQuery = (patch: Partial<AdmissionQuery>, replace = false) => {
-    const next = { ...question, ...patch, isTextAway: false }
+    const next = { ...query, ...patch, isTextAway: false }
     const kind = next.object.type === 'stored' ? (next.resource ?? pods) : next.resource
     navigate(addressOf.trace(context, { ...next, resource: kind }), { replace })
   }
@@ -40,7 +40,7 @@ export function TraceView({ context, question }: TraceViewProps) {
       <RequestBar
         context={context}
         discovery={discovery}
-        query={question}
+        query={query}
         request={isResolved && resolved.kindError === undefined ? resolved.request : null}
         kind={isResolved ? resolved.kind : findResourceInfo(discovery, resource)}
         onChange={updateQuery}
@@ -48,7 +48,7 @@ export function TraceView({ context, question }: TraceViewProps) {
         <SaveTestButton context={context} request={request} />
         <DryRunButton context={context} request={request} />
       </RequestBar>
-      {question.isTextAway && (
+      {query.isTextAway && (
         <Banner tone="unknown">
           This link does not include the object’s YAML, because the YAML is too long or contains a Secret.
           Paste the YAML again.

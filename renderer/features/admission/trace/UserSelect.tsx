@@ -17,16 +17,16 @@ export function UserSelect({ context, user, onChange }: UserSelectProps) {
   const [isOpen, setIsOpen] = useState(false)
   const currentUser = useSession(context)?.userName
   const name = user === null ? 'me' : user.username
-  const groups =
+  const groupsText =
     user === null || user.groups.length === 0 ? '' : ` in ${pluralize(user.groups.length, 'group')}`
   return (
     <>
-      <Button label={`As ${name}${groups}`} onPress={() => setIsOpen(true)}>
+      <Button label={`As ${name}${groupsText}`} onPress={() => setIsOpen(true)}>
         As
-        <span className={styles.name} title={groups === '' ? undefined : (user?.groups.join(', ') ?? '')}>
+        <span className={styles.name} title={groupsText === '' ? undefined : (user?.groups.join(', ') ?? '')}>
           {name}
         </span>
-        {groups !== '' && <span className="secondary-text">{`+${user?.groups.length}`}</span>}
+        {groupsText !== '' && <span className="secondary-text">{`+${user?.groups.length}`}</span>}
         <Icon name="chevronDown" />
       </Button>
       {isOpen && (

@@ -26,7 +26,7 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
   const tone = verdict.tone === 'good' && caveats.length > 0 ? 'unknown' : verdict.tone
   const isNeutral = request.isKindOnly && tone === 'unknown' && source.gaps.length === 0
   const { result, predicted, error } = request.dryRun
-  const assumed = request.state.traced?.request.assumeWebhooks ?? 'unknown'
+  const assumption = request.state.traced?.request.assumeWebhooks ?? 'unknown'
   const message = source.status?.message ?? source.warnings[0]
   const names = dependencies.slice(0, maxNames).map((step, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the list has no state
@@ -35,7 +35,7 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
       <StepName step={step} links={links} />
     </Fragment>
   ))
-  const rest = dependencies.length > maxNames ? ` and ${dependencies.length - maxNames} more` : ''
+  const moreText = dependencies.length > maxNames ? ` and ${dependencies.length - maxNames} more` : ''
   return (
     <div className={styles.verdict} data-tone={isNeutral ? null : tone} role="status" aria-label="Verdict">
       <h2 className="row view-title">
@@ -48,12 +48,12 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
         <p className="note-text">
           {cause?.outcome === 'denied' ? 'The object may first be changed by ' : 'Depends on '}
           {names}
-          {rest}.
+          {moreText}.
         </p>
       )}
       {verdict.podCause !== undefined && <Cause step={verdict.podCause} links={links} isPodCause />}
-      {result === null && assumed !== 'unknown' && (
-        <p className="note-text">{`Assumes that webhooks ${assumed} the request.`}</p>
+      {result === null && assumption !== 'unknown' && (
+        <p className="note-text">{`Assumes that webhooks ${assumption} the request.`}</p>
       )}
       {result !== null && <p className="note-text">{formatDryRunResult(result, predicted?.trace.verdict)}</p>}
       {error !== null && <p>Could not run the dry run: {error.message}</p>}

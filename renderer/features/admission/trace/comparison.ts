@@ -22,17 +22,17 @@ export function compareSteps(
   predicted: readonly TraceStep[] | null,
 ): readonly ComparedStep[] {
   const byKey = new Map(predicted?.map(step => [stepKey(step), step]))
-  const compare = (index: number, step: TraceStep, before: TraceStep | null): ComparedStep => {
-    const differs = predicted !== null && step.certainty === 'observed' && contradicts(before, step)
-    return { index, step, predicted: before, differs }
+  const compare = (index: number, step: TraceStep, prediction: TraceStep | null): ComparedStep => {
+    const differs = predicted !== null && step.certainty === 'observed' && contradicts(prediction, step)
+    return { index, step, predicted: prediction, differs }
   }
   let nextIndex = steps.length
   return steps.map((step, index) => {
-    const before = byKey.get(stepKey(step)) ?? null
+    const prediction = byKey.get(stepKey(step)) ?? null
     const children = step.children?.map((child, childIndex) =>
-      compare(nextIndex++, child, before?.children?.[childIndex] ?? null),
+      compare(nextIndex++, child, prediction?.children?.[childIndex] ?? null),
     )
-    return { ...compare(index, step, before), ...(children && { children }) }
+    return { ...compare(index, step, prediction), ...(children && { children }) }
   })
 }
 

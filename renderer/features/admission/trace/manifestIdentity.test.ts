@@ -20,13 +20,13 @@ it.each([
   ['spec:\n  kind: Deployment\n', { apiVersion: '', kind: '', namespace: '', name: '' }],
   ['', { apiVersion: '', kind: '', namespace: '', name: '' }],
   ['::: not yaml {{{', { apiVersion: '', kind: '', namespace: '', name: '' }],
-])('finds the identity of %j', (text, names) => expect(parseManifestIdentity(text)).toEqual(names))
+])('finds the identity of %j', (text, identity) => expect(parseManifestIdentity(text)).toEqual(identity))
 
 it('searches only the start of a long text', () => {
-  const before = performance.now()
+  const startMs = performance.now()
   const long = parseManifestIdentity(`kind: Pod\nmetadata:\n${'  a: b\n'.repeat(400_000)}  name: late\n`)
   const braces = parseManifestIdentity('{'.repeat(1_000_000))
-  reportBudget('trace.object-name', performance.now() - before, 'ms', 500)
+  reportBudget('trace.object-name', performance.now() - startMs, 'ms', 500)
   expect(long).toEqual({ apiVersion: '', kind: 'Pod', namespace: '', name: '' })
   expect(braces).toEqual({ apiVersion: '', kind: '', namespace: '', name: '' })
 })

@@ -19,13 +19,13 @@ export function parseManifestIdentity(text: string): ManifestIdentity {
   const topLevelField = (field: string) =>
     parseScalar(new RegExp(`^${field}:[ \\t]+(.*)$`, 'm').exec(head)?.[1])
   const metadata = /^metadata:[ \t]*(\{.*|)(?:#.*)?\n?((?:[ \t]+.*\n?|[ \t]*\n|#.*\n?)*)/m.exec(head)
-  const flow = metadata?.[1] ?? ''
-  const inner = metadata?.[2] ?? ''
-  const indent = /^([ \t]+)\S/m.exec(inner)?.[1] ?? '  '
+  const flowMapping = metadata?.[1] ?? ''
+  const blockMapping = metadata?.[2] ?? ''
+  const indent = /^([ \t]+)\S/m.exec(blockMapping)?.[1] ?? '  '
   const metadataField = (field: string) =>
-    flow === ''
-      ? parseScalar(new RegExp(`^${indent}${field}:[ \\t]+(.*)$`, 'm').exec(inner)?.[1])
-      : parseScalar(new RegExp(`[{,]\\s*["']?${field}["']?:\\s*([^,}]*)`).exec(flow)?.[1])
+    flowMapping === ''
+      ? parseScalar(new RegExp(`^${indent}${field}:[ \\t]+(.*)$`, 'm').exec(blockMapping)?.[1])
+      : parseScalar(new RegExp(`[{,]\\s*["']?${field}["']?:\\s*([^,}]*)`).exec(flowMapping)?.[1])
   return {
     apiVersion: topLevelField('apiVersion'),
     kind: topLevelField('kind'),

@@ -81,16 +81,16 @@ function attributeLines(objects: Objects, changes: readonly MutatingStep[]): Lin
     for (const row of diffObjects(objects[before], objects[after])) {
       const from = row.before?.number
       const to = row.after?.number
-      const first = from === undefined ? undefined : origin === null ? from : origin.get(from)
+      const originLine = from === undefined ? undefined : origin === null ? from : origin.get(from)
       if (row.kind !== 'same') {
-        if (first !== undefined) removedBy.set(first, index)
+        if (originLine !== undefined) removedBy.set(originLine, index)
         if (to !== undefined) nextAddedBy.set(to, index)
         continue
       }
       if (from === undefined || to === undefined) continue
       const stepIndex = addedBy.get(from)
       if (stepIndex !== undefined) nextAddedBy.set(to, stepIndex)
-      if (first !== undefined) nextOrigin.set(to, first)
+      if (originLine !== undefined) nextOrigin.set(to, originLine)
     }
     addedBy = nextAddedBy
     origin = nextOrigin
@@ -196,19 +196,19 @@ export function getLineMarks(
   object: unknown,
   marks: readonly FieldMark[],
 ): ReadonlyMap<number, LineMark> {
-  const marked = new Map<number, LineMark>()
-  if (marks.length === 0) return marked
-  const printed = yamlLines(object)
+  const lineMarks = new Map<number, LineMark>()
+  if (marks.length === 0) return lineMarks
+  const objectLines = yamlLines(object)
   for (const { path, step } of marks) {
-    const existing = getExistingPrefix(object, path)
-    const lineNumber = printed.findIndex(line => startsWith(line.path, existing)) + 1
+    const existingPath = getExistingPrefix(object, path)
+    const lineNumber = objectLines.findIndex(line => startsWith(line.path, existingPath)) + 1
     const index = lines.findIndex(line => line.lineNumber === lineNumber)
-    if (existing.length === 0 || index < 0 || marked.has(index)) continue
-    const missingPath = formatPath(path.slice(existing.length))
+    if (existingPath.length === 0 || index < 0 || lineMarks.has(index)) continue
+    const missingPath = formatPath(path.slice(existingPath.length))
     const label = missingPath === '' ? getStepTitle(step) : `no ${missingPath} · ${getStepTitle(step)}`
-    marked.set(index, { variant: step.outcome === 'denied' ? 'denied' : 'warned', label })
+    lineMarks.set(index, { variant: step.outcome === 'denied' ? 'denied' : 'warned', label })
   }
-  return marked
+  return lineMarks
 }
 
 function startsWith(line: LinePath | null, prefix: ObjectPath): boolean {

@@ -31,7 +31,7 @@ export function getStepUrl(step: TraceStep, links: StepLinks): string | undefine
     }
     return addressOf.policies(context, selection)
   }
-  const target = stepTarget(step, links)
+  const target = findStepTarget(step, links)
   return target === null ? undefined : addressOf.object(context, target)
 }
 
@@ -43,7 +43,10 @@ const pluginResources: ReadonlyMap<string, string> = new Map([
   ['NamespaceLifecycle', 'namespaces'],
 ])
 
-function stepTarget({ phase, kind, name }: TraceStep, { discovery, namespace }: StepLinks): ObjectRef | null {
+function findStepTarget(
+  { phase, kind, name }: TraceStep,
+  { discovery, namespace }: StepLinks,
+): ObjectRef | null {
   if (name === '') return null
   const coreResource = phase === 'builtIn' ? pluginResources.get(kind) : undefined
   if (coreResource !== undefined) {
@@ -53,8 +56,8 @@ function stepTarget({ phase, kind, name }: TraceStep, { discovery, namespace }: 
   const info = discovery?.resources.find(
     candidate => candidate.group === 'rbac.authorization.k8s.io' && candidate.kind === kind,
   )
-  const slash = info?.namespaced ? name.indexOf('/') : -1
-  if (phase !== 'authorization' || info === undefined || (info.namespaced && slash < 0)) return null
+  const slashIndex = info?.namespaced ? name.indexOf('/') : -1
+  if (phase !== 'authorization' || info === undefined || (info.namespaced && slashIndex < 0)) return null
   const resource = toResource(info)
-  return { resource, namespace: name.slice(0, Math.max(0, slash)), name: name.slice(slash + 1) }
+  return { resource, namespace: name.slice(0, Math.max(0, slashIndex)), name: name.slice(slashIndex + 1) }
 }

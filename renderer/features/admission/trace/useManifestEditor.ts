@@ -19,8 +19,8 @@ export function useManifestEditor(
     setEditing(open)
     setFocusCount(count => (open ? count + 1 : 0))
   }
-  const paste = (pasted: string) => {
-    onText?.(pasted)
+  const paste = (pastedText: string) => {
+    onText?.(pastedText)
     edit(true)
   }
   usePaste(onText === undefined ? null : { isEmpty, onPaste: paste })
@@ -31,9 +31,9 @@ export function useManifestEditor(
         : null,
     [view],
   )
-  const onChange = (typed: string) => {
+  const onChange = (newText: string) => {
     setEditing(true)
-    onText?.(typed)
+    onText?.(newText)
   }
   const manifest: Manifest | null = text === null ? null : { text, onChange, problem }
   return { manifest, isEditing, focusCount, edit, setEditing }

@@ -98,7 +98,7 @@ function getFieldMarks(steps: readonly ComparedStep[], selected?: ComparedStep):
  */
 function mapMarks(activeMarks: readonly FieldMark[], activeTrace: Trace | null, trace: Trace | null) {
   if (activeTrace === null || trace === null) return { marks: activeMarks, manifestMarks: activeMarks }
-  const map = (marks: readonly FieldMark[], source: Trace, object: unknown) =>
+  const remap = (marks: readonly FieldMark[], source: Trace, object: unknown) =>
     marks.flatMap(({ path, step }) => {
       const mapped = mapField(path, source, trace, object)
       return mapped === null ? [] : [{ path: mapped, step }]
@@ -107,10 +107,10 @@ function mapMarks(activeMarks: readonly FieldMark[], activeTrace: Trace | null, 
   const podMarks =
     activeTrace.pods === undefined ? [] : getFieldMarks(flattenSteps(compareSteps(pods.steps, null)))
   return {
-    marks: [...activeMarks, ...map(podMarks, pods, trace.objects.at(-1))],
+    marks: [...activeMarks, ...remap(podMarks, pods, trace.objects.at(-1))],
     manifestMarks: [
-      ...map(activeMarks, activeTrace, trace.objects[0]),
-      ...map(podMarks, pods, trace.objects[0]),
+      ...remap(activeMarks, activeTrace, trace.objects[0]),
+      ...remap(podMarks, pods, trace.objects[0]),
     ],
   }
 }

@@ -8,7 +8,7 @@ const denial = step({ outcome: 'denied' })
 const possibleDenial = step({ name: 'registries', outcome: 'denied', certainty: 'unknown' })
 const deniedPod = trace({ verdict: 'denied', steps: [denial] })
 const template = step({ phase: 'schema', kind: 'PodTemplate', name: 'a', outcome: 'unknown' })
-const print = ({ tone, headline, cause, dependencies }: Verdict) =>
+const summarize = ({ tone, headline, cause, dependencies }: Verdict) =>
   [tone, headline, cause && getStepTitle(cause), dependencies.map(getStepTitle).join()]
     .filter(Boolean)
     .join(' | ')
@@ -69,12 +69,12 @@ it.each<[string, Partial<Trace>]>([
     },
   ],
 ])('returns the verdict "%s"', (expected, overrides) => {
-  expect(print(getVerdict(trace(overrides), 'Job'))).toBe(expected)
+  expect(summarize(getVerdict(trace(overrides), 'Job'))).toBe(expected)
 })
 
 it('reports a kind-only trace as unknown and counts each policy once', () => {
   const steps = [step({ binding: 'a' }), step({ binding: 'b' }), webhook('w', { outcome: 'notMatched' })]
-  expect(print(getKindVerdict(trace({ steps }), 'Pod'))).toBe(
+  expect(summarize(getKindVerdict(trace({ steps }), 'Pod'))).toBe(
     'unknown | 1 policy and 0 webhooks can match this Pod request',
   )
   const gaps = [{ kind: 'denied' as const, message: 'cannot list' }]

@@ -81,14 +81,14 @@ export function getRequestVerdict(trace: Trace, subject: string): Verdict {
     return createVerdict(length === 0 && warning === undefined ? 'good' : 'warning', headline, warning, [])
   }
   if (denial !== undefined) {
-    const earlier = unknownSteps.filter(
+    const earlierMutations = unknownSteps.filter(
       step => isMutating(step) && steps.indexOf(step) < steps.indexOf(denial),
     )
     return createVerdict(
       'unknown',
       `The ${subject} may be denied`,
       denial,
-      findPossibleDenial(trace) === null ? [] : earlier,
+      findPossibleDenial(trace) === null ? [] : earlierMutations,
     )
   }
   if (verdict === 'incomplete') return createVerdict('unknown', formatIncompleteHeadline(trace))

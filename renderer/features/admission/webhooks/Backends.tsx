@@ -28,11 +28,11 @@ const columns: readonly Column[] = Object.entries({
 const defaultSort = { column: 'Status', descending: false }
 
 function getStatus(
-  { type, problems, endpoint, unavailable }: BackendEntry,
+  { type, problems, endpoint, unavailableReason }: BackendEntry,
   isOutdated: boolean,
 ): StatusProps {
   const worst = problems.find(({ severity }) => severity === 'high') ?? problems[0]
-  if (unavailable !== null && worst?.severity !== 'high') return { tone: 'bad', label: 'Unavailable' }
+  if (unavailableReason !== null && worst?.severity !== 'high') return { tone: 'bad', label: 'Unavailable' }
   if (worst !== undefined) return { tone: toneOfFinding(worst), label: worst.title }
   if (isOutdated || endpoint.tone === 'unknown') return { tone: 'unknown', label: 'Unknown' }
   if (type !== 'APIService' && endpoint.tone === 'good') return { tone: 'unknown', label: 'Not verified' }
@@ -64,13 +64,13 @@ export function Backends({ context }: ContextProps): ReactNode {
     [value, error, findings],
   )
   const rows = useMemo(() => filterRows(allRows, text), [allRows, text])
-  const find = useCallback((key: string | null) => allRows.find(row => row.key === key), [allRows])
+  const findRow = useCallback((key: string | null) => allRows.find(row => row.key === key), [allRows])
   const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
     (row, column) => {
-      const status = column.name === 'Status' ? find(row.key)?.status : undefined
+      const status = column.name === 'Status' ? findRow(row.key)?.status : undefined
       return status && <Status {...status} />
     },
-    [find],
+    [findRow],
   )
   const plural = 'conversion webhooks or APIServices'
   if (value === null) return <Pending subject={plural} loadingTitle="Loading…" error={error} />
@@ -82,7 +82,7 @@ export function Backends({ context }: ContextProps): ReactNode {
         emptyDetail="No CRD uses a conversion webhook, and no APIService has a Service."
       />
     )
-  const selected = find(selectedKey)?.entry
+  const selected = findRow(selectedKey)?.entry
   return (
     <>
       <SourceBanners context={context} sources={value.sources} error={error} />
@@ -101,7 +101,7 @@ export function Backends({ context }: ContextProps): ReactNode {
             label="Conversion webhooks and APIServices"
             onActiveChange={row => setSelectedKey(row?.key ?? null)}
             onOpen={({ key }) => {
-              const ref = find(key)?.entry.ref
+              const ref = findRow(key)?.entry.ref
               if (ref) navigate(addressOf.object(context, ref))
             }}
           />
@@ -117,7 +117,7 @@ interface BackendDetailProps extends ContextProps {
 }
 
 function BackendDetail({ context, entry }: BackendDetailProps): ReactNode {
-  const { type, ref, address, endpoint, certificate, problems, unavailable } = entry
+  const { type, ref, address, endpoint, certificate, problems, unavailableReason } = entry
   return (
     <div className={detail.detail}>
       <Section title={type}>
@@ -127,7 +127,7 @@ function BackendDetail({ context, entry }: BackendDetailProps): ReactNode {
             { term: 'Address', description: address || 'Not set' },
             { term: 'Endpoints', description: endpoint.label },
             { term: 'CA bundle', description: certificate.label },
-            ...(unavailable === null ? [] : [{ term: 'Unavailable', description: unavailable }]),
+            ...(unavailableReason === null ? [] : [{ term: 'Unavailable', description: unavailableReason }]),
           ]}
         />
         <p className="note-text">Gatehouse checks the configuration and does not call the backend.</p>

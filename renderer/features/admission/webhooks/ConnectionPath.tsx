@@ -78,7 +78,7 @@ function BundleHop({ entry }: { readonly entry: WebhookEntry }) {
               {certificates.length === 0
                 ? 'cannot be decoded'
                 : pluralize(certificates.length, 'certificate')}{' '}
-              {bundle.rejected > 0 && `, ${pluralize(bundle.rejected, 'invalid PEM block')}`}{' '}
+              {bundle.invalidCount > 0 && `, ${pluralize(bundle.invalidCount, 'invalid PEM block')}`}{' '}
             </span>
           </span>
           <Chip tone={certificate.tone === 'good' ? undefined : certificate.tone}>{certificate.label}</Chip>

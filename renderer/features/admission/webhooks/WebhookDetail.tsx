@@ -2,7 +2,7 @@ import { type Definition, DefinitionList, definitions, Section } from '#renderer
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import { ruleMatrix } from '#shared/admission/model/format.ts'
+import { buildRuleMatrix } from '#shared/admission/model/format.ts'
 import {
   describeNamespaceSelector,
   describeObjectSelector,
@@ -10,7 +10,7 @@ import {
 } from '#shared/admission/model/selectors.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
-import { MatchConditions, NameList, SettingValue, Writers } from '../detail/facts.tsx'
+import { FieldManagers, MatchConditions, NameList, SettingValue } from '../detail/facts.tsx'
 import { ProblemList } from '../detail/ProblemList.tsx'
 import { RuleMatrix } from '../detail/RuleMatrix.tsx'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
@@ -33,7 +33,7 @@ export function WebhookDetail({ context, entry }: WebhookDetailProps) {
       </div>
       <div className="stack gap-4">
         <Section title={`${webhook.name} · rules`}>
-          <RuleMatrix label={`Rules of ${webhook.name}`} rows={ruleMatrix(webhook.rules)} />
+          <RuleMatrix label={`Rules of ${webhook.name}`} rows={buildRuleMatrix(webhook.rules)} />
           <DefinitionList items={getDetails(context, entry)} />
           <MatchConditions conditions={webhook.matchConditions} />
         </Section>
@@ -48,7 +48,7 @@ export function WebhookDetail({ context, entry }: WebhookDetailProps) {
 }
 
 function getDetails(context: ContextId, entry: WebhookEntry): readonly Definition[] {
-  const { webhook, reach: scope, covers: matchedResources } = entry
+  const { webhook, reach: scope, wildcardResources: matchedResources } = entry
   const emptySelectorNote = ' (empty selector)'
   const isPolicyEngineWebhook = /^kyverno-resource-|^(validation|mutation)\.gatekeeper\.sh$/m.test(
     `${webhook.configuration}\n${webhook.name}`,
@@ -65,7 +65,7 @@ function getDetails(context: ContextId, entry: WebhookEntry): readonly Definitio
     'Applies to': (
       <>
         {scope.currentSummary}
-        {scope.namespaces !== null && !scope.everyNamespace && scope.namespaces.length > 0 && (
+        {scope.namespaces !== null && !scope.isAllNamespaces && scope.namespaces.length > 0 && (
           <>
             : <NameList names={scope.namespaces} />
           </>
@@ -77,6 +77,6 @@ function getDetails(context: ContextId, entry: WebhookEntry): readonly Definitio
     'Side effects': <SettingValue setting={webhook.sideEffects} />,
     'AdmissionReview versions': webhook.reviewVersions.value.join(', ') || 'not set',
     Trace: <RequestLinks context={context} rules={webhook.rules} />,
-    'Field managers': <Writers writers={webhook.writers} />,
+    'Field managers': <FieldManagers writers={webhook.writers} />,
   })
 }

@@ -14,9 +14,9 @@ import styles from './WebhookTable.module.css'
 export interface WebhookTableProps {
   readonly webhooks: readonly WebhookEntry[]
   readonly statuses: WebhookStatuses
-  readonly selected: string | null
+  readonly selectedId: string | null
   /** The row that the URL selects. It is scrolled into view. */
-  readonly linked: string | null
+  readonly linkedId: string | null
   readonly onSelect: (id: string) => void
   readonly onOpen: (entry: WebhookEntry) => void
 }
@@ -38,23 +38,23 @@ const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[
 
 /** Lists webhooks in call order. Supports navigation with the arrow keys, `j`, `k`, `g` and `G`. */
 export function WebhookTable(props: WebhookTableProps) {
-  const { webhooks, selected, linked, onSelect, onOpen } = props
+  const { webhooks, selectedId, linkedId, onSelect, onOpen } = props
   const tableRef = useRef<HTMLTableElement>(null)
   const hasMoved = useRef(false)
   useEffect(() => {
-    if (!hasMoved.current || selected === null) return
+    if (!hasMoved.current || selectedId === null) return
     hasMoved.current = false
-    tableRef.current?.querySelector<HTMLElement>(`[data-webhook="${CSS.escape(selected)}"]`)?.focus()
-  }, [selected])
+    tableRef.current?.querySelector<HTMLElement>(`[data-webhook="${CSS.escape(selectedId)}"]`)?.focus()
+  }, [selectedId])
   useEffect(() => {
-    if (linked === null) return
+    if (linkedId === null) return
     tableRef.current
-      ?.querySelector(`[data-webhook="${CSS.escape(linked)}"]`)
+      ?.querySelector(`[data-webhook="${CSS.escape(linkedId)}"]`)
       ?.scrollIntoView({ block: 'center' })
-  }, [linked])
+  }, [linkedId])
   const onKeyDown = (event: KeyboardEvent) => {
     const command = commandOf(event)
-    const index = webhooks.findIndex(entry => entry.id === selected)
+    const index = webhooks.findIndex(entry => entry.id === selectedId)
     const next = webhooks[stepIndex(command, index, webhooks.length) ?? -1]
     const current = webhooks[index]
     if (command === 'Enter' && current !== undefined) onOpen(current)
@@ -100,9 +100,9 @@ export function WebhookTable(props: WebhookTableProps) {
 const maxProblems = 2
 
 function WebhookRow({ entry, ...table }: WebhookTableProps & { readonly entry: WebhookEntry }) {
-  const { statuses, selected, onSelect, onOpen } = table
+  const { statuses, selectedId, onSelect, onOpen } = table
   const health = statuses.get(entry.id)
-  const isSelected = entry.id === selected
+  const isSelected = entry.id === selectedId
   const { webhook } = entry
   const { tone, label } = getStatusDisplay(health)
   const { counts = {}, reason = '', isTotal = false } = health ?? {}

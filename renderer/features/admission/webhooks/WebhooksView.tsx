@@ -104,8 +104,12 @@ function WebhookBody({
   inventory,
   selection,
 }: WebhooksViewProps & { readonly inventory: WebhookInventory }) {
-  const linked = selection && (inventory.webhooks.find(entry => isSelected(entry, selection))?.id ?? null)
-  const [{ filter, selectedKey }, change] = useLinkedSelection(linked, noFilter, addressOf.webhooks(context))
+  const linkedId = selection && (inventory.webhooks.find(entry => isSelected(entry, selection))?.id ?? null)
+  const [{ filter, selectedKey }, change] = useLinkedSelection(
+    linkedId,
+    noFilter,
+    addressOf.webhooks(context),
+  )
   const setFilter = (next: WebhookFilter) => change({ filter: next })
   const statuses = useWebhookStatuses(context)
   const visible = useMemo(
@@ -115,7 +119,7 @@ function WebhookBody({
   const selected = visible.find(entry => entry.id === selectedKey) ?? visible[0] ?? null
   return (
     <>
-      {selection && linked === null && (
+      {selection && linkedId === null && (
         <NotFoundBanner subject={`Webhook ${selection.webhook}`} sources={inventory.sources} />
       )}
       <WebhookToolbar {...{ inventory, filter, visible, statuses }} onChange={setFilter} />
@@ -135,8 +139,8 @@ function WebhookBody({
             <WebhookTable
               webhooks={visible}
               statuses={statuses}
-              selected={selected.id}
-              linked={linked ?? null}
+              selectedId={selected.id}
+              linkedId={linkedId ?? null}
               onSelect={id => change({ selectedKey: id })}
               onOpen={entry => navigate(addressOf.object(context, entry.ref))}
             />
@@ -170,14 +174,13 @@ function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: Webh
   const field = fieldProps(filter, onChange)
   const { webhooks, namespaces } = inventory
   // The status counts respect all other filters.
-  const matching = filterWebhooks(webhooks, { ...filter, only: 'all' })
+  const matching = filterWebhooks(webhooks, { ...filter, severity: 'all' })
   const failingCount = matching.filter(entry => severityOf(entry, statuses) === 'failing').length
   const atRiskCount = matching.filter(entry => severityOf(entry, statuses) === 'atRisk').length
-  const configurations = new Set(visible.map(({ webhook }) => `${webhook.phase} ${webhook.configuration}`))
-    .size
+  const configCount = new Set(visible.map(({ webhook }) => `${webhook.phase} ${webhook.configuration}`)).size
   const resources = useMemo(() => getResourceChoices(webhooks), [webhooks])
-  const toggle = (only: WebhookFilter['only']) =>
-    onChange({ ...filter, only: filter.only === only ? 'all' : only })
+  const toggle = (only: WebhookFilter['severity']) =>
+    onChange({ ...filter, severity: filter.severity === only ? 'all' : only })
   return (
     <div className={styles.toolbar}>
       <FilterText label="Filter webhooks" {...field('text')} />
@@ -186,13 +189,13 @@ function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: Webh
       {namespaces !== null && (
         <Select label="Namespace:" options={withAll(namespaces)} {...field('namespace')} />
       )}
-      {(failingCount > 0 || filter.only === 'failing') && (
-        <Button variant="quiet" isPressed={filter.only === 'failing'} onPress={() => toggle('failing')}>
+      {(failingCount > 0 || filter.severity === 'failing') && (
+        <Button variant="quiet" isPressed={filter.severity === 'failing'} onPress={() => toggle('failing')}>
           <Chip tone="bad">{failingCount} failing</Chip>
         </Button>
       )}
-      {(atRiskCount > 0 || filter.only === 'atRisk') && (
-        <Button variant="quiet" isPressed={filter.only === 'atRisk'} onPress={() => toggle('atRisk')}>
+      {(atRiskCount > 0 || filter.severity === 'atRisk') && (
+        <Button variant="quiet" isPressed={filter.severity === 'atRisk'} onPress={() => toggle('atRisk')}>
           <Chip tone="warning">{atRiskCount} at risk</Chip>
         </Button>
       )}
@@ -200,7 +203,7 @@ function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: Webh
       <span className={styles.hint}>{formatWildcardHint(visible, filter)}</span>
       <span className={styles.gap} />
       <span className={styles.hint}>
-        {formatWebhookCount(visible.length, webhooks.length)} · {pluralize(configurations, 'configuration')}
+        {formatWebhookCount(visible.length, webhooks.length)} · {pluralize(configCount, 'configuration')}
       </span>
     </div>
   )

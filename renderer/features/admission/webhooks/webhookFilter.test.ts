@@ -10,7 +10,7 @@ import {
   noFilter,
 } from './webhookFilter.ts'
 
-const hook = (
+const createWebhook = (
   name: string,
   group: string,
   resource: string,
@@ -22,31 +22,36 @@ const hook = (
   timeoutSeconds: 20,
   ...overrides,
 })
-const known = (...items: object[]) => ({ state: 'known', items: items as never[], staleSince: null }) as const
+const loadedList = (...items: object[]) =>
+  ({ state: 'known', items: items as never[], staleSince: null }) as const
 const { webhooks } = buildWebhookInventory({
   configurations: {
-    mutating: known({
+    mutating: loadedList({
       apiVersion: 'admissionregistration.k8s.io/v1',
       kind: 'MutatingWebhookConfiguration',
       metadata: { name: 'm' },
       webhooks: [
-        hook('pods', '', 'pods', ['CREATE']),
-        hook('scale', 'apps', 'deployments/scale', ['UPDATE']),
-        hook('all', '*', '*', ['*']),
-        hook('roles', 'rbac.authorization.k8s.io', 'clusterroles', ['CREATE'], { failurePolicy: 'Ignore' }),
-        hook('shop', '', 'pods', ['CREATE'], { namespaceSelector: { matchLabels: { team: 'shop' } } }),
+        createWebhook('pods', '', 'pods', ['CREATE']),
+        createWebhook('scale', 'apps', 'deployments/scale', ['UPDATE']),
+        createWebhook('all', '*', '*', ['*']),
+        createWebhook('roles', 'rbac.authorization.k8s.io', 'clusterroles', ['CREATE'], {
+          failurePolicy: 'Ignore',
+        }),
+        createWebhook('shop', '', 'pods', ['CREATE'], {
+          namespaceSelector: { matchLabels: { team: 'shop' } },
+        }),
       ],
     }),
-    validating: known(),
+    validating: loadedList(),
   },
-  namespaces: known(
+  namespaces: loadedList(
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop', labels: { team: 'shop' } } },
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'pay' } },
   ),
   served: { resources: [], failedGroups: new Set() },
-  services: () => known(),
-  slices: () => known(),
-  decode: () => ({ certificates: [], rejected: 0, failure: 'notPem' }),
+  services: () => loadedList(),
+  slices: () => loadedList(),
+  decode: () => ({ certificates: [], invalidCount: 0, failure: 'notPem' }),
   now: 0,
 })
 const applyFilter = (overrides: Partial<typeof noFilter>) =>
@@ -113,6 +118,6 @@ it('filters failing webhooks by their status', () => {
   const statuses = new Map(
     all.map(({ id, webhook }) => [id, { status: webhook.name === 'roles' ? 'working' : 'failing' } as never]),
   )
-  const filter = { ...noFilter, only: 'failing', text: 'clusterroles' } as const
+  const filter = { ...noFilter, severity: 'failing', text: 'clusterroles' } as const
   expect(filterWebhooks(all, filter, statuses).map(entry => entry.webhook.name)).toEqual(['all'])
 })

@@ -11,10 +11,16 @@ export interface WebhookFilter {
   readonly resource: string
   /** Empty matches any namespace. */
   readonly namespace: string
-  readonly only: 'all' | 'failing' | 'atRisk'
+  readonly severity: 'all' | 'failing' | 'atRisk'
 }
 
-export const noFilter: WebhookFilter = { text: '', operation: '', resource: '', namespace: '', only: 'all' }
+export const noFilter: WebhookFilter = {
+  text: '',
+  operation: '',
+  resource: '',
+  namespace: '',
+  severity: 'all',
+}
 
 /** Always offered in the filter, even if no rule names them. */
 const commonResources = ['pods', 'services', 'configmaps', 'secrets', 'namespaces', 'deployments.apps']
@@ -36,8 +42,8 @@ export function getResourceChoices(webhooks: readonly WebhookEntry[]): readonly 
 
 function formatChoice(group: string, resource: string): string {
   if (group === '') return resource
-  const [main = '', sub] = resource.split('/')
-  return `${main}.${group}${sub === undefined ? '' : `/${sub}`}`
+  const [name = '', sub] = resource.split('/')
+  return `${name}.${group}${sub === undefined ? '' : `/${sub}`}`
 }
 
 function parseChoice(choice: string): {
@@ -63,7 +69,7 @@ export function filterWebhooks(
       terms.every(term => text.includes(term)) &&
       matchesRequest(entry, filter) &&
       matchesNamespace(entry, filter.namespace) &&
-      (filter.only === 'all' || severityOf(entry, statuses) === filter.only)
+      (filter.severity === 'all' || severityOf(entry, statuses) === filter.severity)
     )
   })
 }
@@ -78,12 +84,15 @@ function getRowText(entry: WebhookEntry): string {
 
 // Returns the resources that a webhook matches through wildcards, so that a search finds it. A match-all rule
 // is not expanded into resources, so it uses all resource choices.
-function getWildcardText({ webhook, covers }: WebhookEntry, webhooks: readonly WebhookEntry[]): string {
+function getWildcardText(
+  { webhook, wildcardResources }: WebhookEntry,
+  webhooks: readonly WebhookEntry[],
+): string {
   const matchesAll = webhook.rules.some(
     rule =>
       rule.resources.some(pattern => pattern === '*' || pattern === '*/*') && rule.apiGroups.includes('*'),
   )
-  return [...covers, ...(matchesAll ? getResourceChoices(webhooks) : [])].join(' ').toLowerCase()
+  return [...wildcardResources, ...(matchesAll ? getResourceChoices(webhooks) : [])].join(' ').toLowerCase()
 }
 
 /** Reports how many webhooks match the search text only through a wildcard. Empty if none do. */
@@ -119,7 +128,7 @@ function matchesRequest({ webhook }: WebhookEntry, { operation, resource }: Webh
 // matches every namespace.
 function matchesNamespace({ reach }: WebhookEntry, namespace: string): boolean {
   if (namespace === '') return true
-  return reach.namespacedKinds && (reach.namespaces === null || reach.namespaces.includes(namespace))
+  return reach.hasNamespacedKinds && (reach.namespaces === null || reach.namespaces.includes(namespace))
 }
 
 /** Explains which filters caused the empty result. */

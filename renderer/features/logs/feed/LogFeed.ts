@@ -159,7 +159,7 @@ function isSignificantChange(previous: LogStats | null, next: PodLogFrame | null
   return (
     (previous.total === 0) !== (next.total === 0) ||
     (previous.pending === undefined) !== (next.pending === undefined) ||
-    previous.hits !== next.hits ||
+    previous.hitCount !== next.hitCount ||
     previous.problems.length !== next.problems.length ||
     previous.sources.length !== next.sources.length ||
     previous.sources.some((source, index) => source.phase !== next.sources[index]?.phase)

@@ -42,7 +42,7 @@ export class GridMetrics {
     return this.#height
   }
 
-  get end(): number {
+  get maxScrollTop(): number {
     return Math.max(0, this.#totalHeight - this.#height)
   }
 
@@ -57,7 +57,7 @@ export class GridMetrics {
       this.#totalHeight = totalHeight
       body.style.height = `${totalHeight}px`
     }
-    if (Math.abs(top - this.top) > 1 || top > this.end) {
+    if (Math.abs(top - this.top) > 1 || top > this.maxScrollTop) {
       scroller.scrollTop = top
       this.top = top
     }

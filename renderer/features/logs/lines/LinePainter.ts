@@ -15,11 +15,11 @@ export interface PaintOptions extends LineRenderOptions {
 
 /** The indexes of the lines to highlight. */
 export interface Highlights {
-  readonly active: number | undefined
+  readonly activeLine: number | undefined
   readonly selected: { readonly first: number; readonly last: number } | null
-  readonly hit: number | undefined
+  readonly currentMatch: number | undefined
   /** The last line before the view was cleared, and the time it was cleared. */
-  readonly cleared: { readonly number: number; readonly at: string } | null
+  readonly cleared: { readonly seq: number; readonly time: string } | null
 }
 
 /** Renders log lines into pooled DOM elements and keeps the scroll position in sync. */
@@ -140,9 +140,9 @@ export class LinePainter {
       offsetTop = this.#getOffsetTop(position)
     }
     const totalHeight = Math.max(total * rowHeight, height)
-    const end = Math.max(0, totalHeight - viewportHeight)
-    const isEnd = range.last === total && height - offsetTop <= viewportHeight
-    const top = isEnd ? end : Math.min(end, toScrollTop(position, rowHeight, this.heightAt))
+    const maxTop = Math.max(0, totalHeight - viewportHeight)
+    const isAtEnd = range.last === total && height - offsetTop <= viewportHeight
+    const top = isAtEnd ? maxTop : Math.min(maxTop, toScrollTop(position, rowHeight, this.heightAt))
     this.metrics.setRowsTop(this.metrics.scroll(totalHeight, top) - offsetTop)
     return position
   }
@@ -155,7 +155,7 @@ export class LinePainter {
   #getFirstIndex(cleared: Highlights['cleared']): number {
     const { frame } = this.#lines
     if (cleared === null || frame === null) return 0
-    const index = frame.entries.findIndex(({ seq }) => seq > cleared.number)
+    const index = frame.entries.findIndex(({ seq }) => seq > cleared.seq)
     if (index === 0) return 0
     return index < 0 ? frame.total : frame.start + index
   }
@@ -196,16 +196,16 @@ function applyHighlights(
   previous: LogEntry | undefined,
   highlights: Highlights,
 ): void {
-  const { active, selected, hit, cleared } = highlights
-  const isFirst =
+  const { activeLine, selected, currentMatch, cleared } = highlights
+  const isFirstAfterClear =
     cleared !== null &&
     previous !== undefined &&
-    previous.seq <= cleared.number &&
-    (line.entry?.seq ?? 0) > cleared.number
+    previous.seq <= cleared.seq &&
+    (line.entry?.seq ?? 0) > cleared.seq
   line.setHighlights({
-    isActive: lineIndex === active,
+    isActive: lineIndex === activeLine,
     isSelected: selected !== null && selected.first <= lineIndex && lineIndex <= selected.last,
-    isCurrentHit: lineIndex === hit,
-    cleared: isFirst ? `cleared ${cleared.at}` : null,
+    isCurrentHit: lineIndex === currentMatch,
+    clearedLabel: isFirstAfterClear ? `cleared ${cleared.time}` : null,
   })
 }

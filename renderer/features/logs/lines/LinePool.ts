@@ -10,7 +10,7 @@ export class LinePool {
   readonly #container: HTMLElement
   readonly #linesByElement = new WeakMap<Element, PaintedLine>()
   #lines: PaintedLine[] = []
-  #first = 0
+  #firstIndex = 0
 
   constructor(container: HTMLElement) {
     this.#container = container
@@ -21,7 +21,7 @@ export class LinePool {
   }
 
   at(index: number): PaintedLine | undefined {
-    return this.#lines[index - this.#first]
+    return this.#lines[index - this.#firstIndex]
   }
 
   /** Returns the line that contains an element. */
@@ -33,7 +33,7 @@ export class LinePool {
   /** Adjusts the pool to exactly one line per index in the range. */
   setRange({ first, last }: IndexRange, options: LineRenderOptions): void {
     const count = last - first
-    const delta = first - this.#first
+    const delta = first - this.#firstIndex
     // For a short scroll, move the lines that left the range to the other end.
     if (delta > 0 && delta < this.#lines.length) {
       const recycled = this.#lines.splice(0, delta)
@@ -44,7 +44,7 @@ export class LinePool {
       this.#lines.unshift(...recycled)
       this.#container.prepend(...recycled.map(({ element }) => element))
     }
-    this.#first = first
+    this.#firstIndex = first
     for (const line of this.#lines.splice(count)) line.element.remove()
     while (this.#lines.length < count) {
       const line = new PaintedLine(options)

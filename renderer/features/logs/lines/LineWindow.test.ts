@@ -14,12 +14,12 @@ const matchAll: LogFilter = {
   hidden: [],
   around: 0,
 }
-const line = (number: number): PodLogLine => ({
+const line = (seq: number): PodLogLine => ({
   type: 'line',
-  seq: number,
+  seq,
   source: 0,
   time: '',
-  text: `line ${number}`,
+  text: `line ${seq}`,
   spans: [],
   level: null,
   fields: null,
@@ -32,8 +32,8 @@ const line = (number: number): PodLogLine => ({
 class FakeLogBuffer {
   readonly feed: LogFeed
   readonly lines: LineWindow
-  first = 0
-  end = 1000
+  firstSeq = 0
+  nextSeq = 1000
   /** The window's start among all matching lines, including evicted ones. */
   #start = 0
   #view: LogView = {
@@ -49,47 +49,48 @@ class FakeLogBuffer {
     this.lines = new LineWindow(this.feed)
   }
 
-  #matchesFilter(number: number): boolean {
+  #matchesFilter(seq: number): boolean {
     const { text } = this.#view.filter
-    return text === '' || String(number).includes(text)
+    return text === '' || String(seq).includes(text)
   }
 
-  #numbers(from: number, to: number): readonly number[] {
-    return Array.from({ length: to - from }, (_, index) => from + index).filter(number =>
-      this.#matchesFilter(number),
+  #getMatchingSeqs(from: number, to: number): readonly number[] {
+    return Array.from({ length: to - from }, (_, index) => from + index).filter(seq =>
+      this.#matchesFilter(seq),
     )
   }
 
   #update(view: LogView): void {
     this.#view = view
-    if (view.window.start !== 'end') this.#start = view.window.start + this.#numbers(0, this.first).length
+    if (view.window.start !== 'end')
+      this.#start = view.window.start + this.#getMatchingSeqs(0, this.firstSeq).length
   }
 
-  drop(lines: number): void {
-    this.first += lines
-    this.end += lines
+  evict(count: number): void {
+    this.firstSeq += count
+    this.nextSeq += count
   }
 
   frame(): PodLogFrame {
-    const all = this.#numbers(this.first, this.end)
+    const seqs = this.#getMatchingSeqs(this.firstSeq, this.nextSeq)
     const { window } = this.#view
-    const evicted = this.#numbers(0, this.first).length
-    const requestedStart = window.start === 'end' ? all.length : this.#start - evicted
-    const start = Math.max(0, Math.min(requestedStart, all.length - window.count))
+    const evictedCount = this.#getMatchingSeqs(0, this.firstSeq).length
+    const requestedStart = window.start === 'end' ? seqs.length : this.#start - evictedCount
+    const start = Math.max(0, Math.min(requestedStart, seqs.length - window.count))
     return {
       sources: [],
       problems: [],
       start,
-      entries: all.slice(start, start + window.count).map(line),
-      total: all.length,
-      buffered: all.length,
-      dropped: this.first,
+      entries: seqs.slice(start, start + window.count).map(line),
+      total: seqs.length,
+      bufferedCount: seqs.length,
+      droppedCount: this.firstSeq,
       bytes: 0,
       rate: 0,
       pausedLines: 0,
       keys: [],
       levels: {},
-      hits: null,
+      hitCount: null,
     }
   }
 
@@ -118,7 +119,7 @@ function createAnchoredBuffer(anchorIndex: number): FakeLogBuffer {
 describe('scroll anchoring', () => {
   it('finds the anchor if it moved before the pause took effect', () => {
     const buffer = createAnchoredBuffer(950)
-    buffer.drop(300)
+    buffer.evict(300)
     expect(buffer.lines.entry(buffer.send(950))?.seq).toBe(950)
   })
 
@@ -126,7 +127,7 @@ describe('scroll anchoring', () => {
     const buffer = createAnchoredBuffer(950)
     let anchorIndex = buffer.send(950)
     for (let round = 0; round < 20; round++) {
-      buffer.drop(40)
+      buffer.evict(40)
       anchorIndex = buffer.send(anchorIndex)
       expect(buffer.lines.entry(anchorIndex)?.seq).toBe(950)
     }
@@ -136,7 +137,7 @@ describe('scroll anchoring', () => {
     const buffer = createAnchoredBuffer(950)
     let anchorIndex = buffer.send(950)
     for (let round = 0; round < 20; round++) {
-      buffer.drop(100)
+      buffer.evict(100)
       anchorIndex = buffer.send(anchorIndex)
       expect(buffer.lines.entry(anchorIndex)?.seq).toBe(950)
     }
@@ -147,10 +148,10 @@ describe('scroll anchoring', () => {
   it.each([
     ['keeps the anchor if it matches a new filter', '95', 950],
     ['moves to the next matching line if the anchor is filtered out', '96', 960],
-  ])('%s', (_rule, text, number) => {
+  ])('%s', (_rule, text, seq) => {
     const buffer = createAnchoredBuffer(950)
     const anchorIndex = buffer.send(950)
     buffer.feed.updateView({ filter: { ...matchAll, text } })
-    expect(buffer.lines.entry(buffer.send(anchorIndex))?.seq).toBe(number)
+    expect(buffer.lines.entry(buffer.send(anchorIndex))?.seq).toBe(seq)
   })
 })

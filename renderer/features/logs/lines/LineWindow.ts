@@ -28,7 +28,7 @@ export class LineWindow {
   #feed: LogFeed
   #frame: PodLogFrame | null = null
   /** The frame's filter, serialized as JSON. */
-  #filter = ''
+  #filterJson = ''
   #anchor: Anchor | null = null
   #isDetached = false
   #syncResolvers: (() => void)[] = []
@@ -58,7 +58,7 @@ export class LineWindow {
     this.#feed = feed
     this.#frame = null
     this.#isDetached = false
-    this.release()
+    this.releaseAnchor()
   }
 
   /** Anchors the view to the line at an index. */
@@ -70,11 +70,11 @@ export class LineWindow {
   /** Returns null if the line at the index is not loaded. */
   #createAnchor(index: number): Anchor | null {
     const lineNumber = this.entry(index)?.seq
-    const dropped = this.#frame?.dropped ?? 0
+    const dropped = this.#frame?.droppedCount ?? 0
     return lineNumber === undefined ? null : { lineNumber, index, bounds: initialBounds, dropped }
   }
 
-  release(): void {
+  releaseAnchor(): void {
     this.#anchor = null
     const resolvers = this.#syncResolvers
     this.#syncResolvers = []
@@ -90,7 +90,7 @@ export class LineWindow {
   /** Accepts a frame without anchoring. */
   replace(frame: PodLogFrame, shift = 0): FrameUpdate {
     const hasFilterChanged = !this.#isSameFilter
-    if (hasFilterChanged) this.#filter = JSON.stringify(this.#feed.view.filter)
+    if (hasFilterChanged) this.#filterJson = JSON.stringify(this.#feed.view.filter)
     this.#isDetached = false
     this.#frame = frame
     return { shift, hasFilterChanged }
@@ -103,20 +103,20 @@ export class LineWindow {
     if (frame.pending !== undefined && !this.#isSameFilter) return null
     const anchor = this.#anchor ?? this.#createAnchor(index)
     if (anchor === null) return this.replace(frame)
-    const { dropped } = frame
+    const { droppedCount } = frame
     const result = locate(
       frame,
       anchor.lineNumber,
-      anchor.dropped === dropped ? anchor.bounds : initialBounds,
+      anchor.dropped === droppedCount ? anchor.bounds : initialBounds,
     )
     if (result.type === 'request') {
       // This frame is for an earlier window. Wait for the pending one.
       if (this.#feed.isPending) return null
-      this.#anchor = { ...anchor, bounds: result.bounds, dropped }
+      this.#anchor = { ...anchor, bounds: result.bounds, dropped: droppedCount }
       this.#feed.updateView({ window: { start: result.start, count: this.#feed.view.window.count } })
       return null
     }
-    this.release()
+    this.releaseAnchor()
     return this.#isEvicted(frame, anchor.lineNumber)
       ? this.#detach()
       : this.replace(frame, result.index - anchor.index)
@@ -132,13 +132,18 @@ export class LineWindow {
   }
 
   get #isSameFilter(): boolean {
-    return JSON.stringify(this.#feed.view.filter) === this.#filter
+    return JSON.stringify(this.#feed.view.filter) === this.#filterJson
   }
 
   /** Returns whether a line was evicted rather than filtered out. */
-  #isEvicted({ start, entries, dropped }: PodLogFrame, lineNumber: number): boolean {
+  #isEvicted({ start, entries, droppedCount }: PodLogFrame, lineNumber: number): boolean {
     const first = entries[0]?.seq ?? Number.MAX_SAFE_INTEGER
-    return start === 0 && first > lineNumber && dropped > (this.#frame?.dropped ?? 0) && this.#isSameFilter
+    return (
+      start === 0 &&
+      first > lineNumber &&
+      droppedCount > (this.#frame?.droppedCount ?? 0) &&
+      this.#isSameFilter
+    )
   }
 
   /** Keeps showing the current lines after they have been evicted. */

@@ -21,7 +21,7 @@ import { formatClockTime } from './times.ts'
 /** The active line and the number of selected lines. */
 export interface CursorState {
   readonly entry: LogEntry | undefined
-  readonly selected: number
+  readonly selectedCount: number
 }
 
 export interface LogGridProps extends PaintOptions {
@@ -60,7 +60,7 @@ export class LogGrid {
   #currentMatch: LineRef | null = null
   #cleared: Highlights['cleared'] = null
   #isEmpty = true
-  #lastCursorState: CursorState = { entry: undefined, selected: 0 }
+  #lastCursorState: CursorState = { entry: undefined, selectedCount: 0 }
 
   constructor(elements: GridElements, props: LogGridProps) {
     this.#elements = elements
@@ -81,7 +81,7 @@ export class LogGrid {
     clearInterval(this.#tickTimer)
     this.#unsubscribe()
     this.#painter.dispose()
-    this.#lines.release()
+    this.#lines.releaseAnchor()
   }
 
   /** Applies the latest React props. */
@@ -114,7 +114,7 @@ export class LogGrid {
     const entry = line?.entry
     if (line === undefined || entry === undefined) return
     this.stopFollowing()
-    this.#setCursor({ index: line.index, number: entry.seq }, isExtending)
+    this.#setCursor({ index: line.index, seq: entry.seq }, isExtending)
     this.#paint()
   }
 
@@ -127,8 +127,8 @@ export class LogGrid {
   }
 
   /** The active line and its bounding box. */
-  get active(): { readonly entry: LogEntry; readonly box: DOMRect } | null {
-    const line = this.#cursor === null ? undefined : this.#painter.at(this.#cursor.active.index)
+  get activeLine(): { readonly entry: LogEntry; readonly box: DOMRect } | null {
+    const line = this.#cursor === null ? undefined : this.#painter.at(this.#cursor.activeLine.index)
     return line?.entry === undefined ? null : { entry: line.entry, box: line.element.getBoundingClientRect() }
   }
 
@@ -171,7 +171,7 @@ export class LogGrid {
   clear(): void {
     const last = this.#props.feed.latest?.frame.entries.at(-1) ?? this.#lines.frame?.entries.at(-1)
     this.#cleared =
-      last === undefined ? null : { number: last.seq, at: formatClockTime(new Date()).slice(0, 8) }
+      last === undefined ? null : { seq: last.seq, time: formatClockTime(new Date()).slice(0, 8) }
     this.#transition('toEnd')
     this.#paint()
   }
@@ -184,7 +184,7 @@ export class LogGrid {
     const start = this.#getSearchStart(isBackward)
     const index = start < 0 ? null : await feed.find(start, isBackward)
     if (index === null || this.#props.feed !== feed) return false
-    this.#currentMatch = { index, number: this.#lines.entry(index)?.seq ?? -1 }
+    this.#currentMatch = { index, seq: this.#lines.entry(index)?.seq ?? -1 }
     this.#setCursor(this.#currentMatch, false)
     this.#scrollIntoView(index)
     return true
@@ -193,7 +193,7 @@ export class LogGrid {
   #getSearchStart(isBackward: boolean): number {
     // The visible lines were evicted from the buffer, so every searchable line comes after them.
     if (this.#lines.isDetached) return isBackward ? -1 : 0
-    const from = this.#currentMatch?.index ?? this.#cursor?.active.index
+    const from = this.#currentMatch?.index ?? this.#cursor?.activeLine.index
     if (from !== undefined) return from + (isBackward ? -1 : 1)
     const { viewportHeight, rowHeight } = this.#metrics
     const { index } = this.#position
@@ -208,7 +208,7 @@ export class LogGrid {
 
   /** Returns the index that keyboard navigation starts from. */
   #getNavigationOrigin(): number {
-    if (this.#cursor !== null) return this.#cursor.active.index
+    if (this.#cursor !== null) return this.#cursor.activeLine.index
     return this.#mode === 'following' ? this.#lines.total : this.#position.index - 1
   }
 
@@ -248,7 +248,7 @@ export class LogGrid {
 
   #applyUpdate({ shift, hasFilterChanged }: FrameUpdate): void {
     if (hasFilterChanged) this.#cursor = null
-    if (hasFilterChanged || this.#lines.frame?.hits == null) this.#currentMatch = null
+    if (hasFilterChanged || this.#lines.frame?.hitCount == null) this.#currentMatch = null
     if (shift !== 0) {
       this.#position = { ...this.#position, index: Math.max(0, this.#position.index + shift) }
       if (this.#cursor !== null) this.#cursor = shiftCursor(this.#cursor, shift)
@@ -265,7 +265,7 @@ export class LogGrid {
     this.#setMode(next)
     if (next === 'following') {
       this.#resetCursor()
-      this.#lines.release()
+      this.#lines.releaseAnchor()
       this.#requestEnd()
       this.#onFrame()
     } else if (!wasPaused) this.#pauseWindow()
@@ -296,11 +296,11 @@ export class LogGrid {
     const top = this.#elements.scroller.scrollTop
     const delta = top - this.#metrics.top
     if (Math.abs(delta) < scrollTolerancePx) return
-    const { viewportHeight, rowHeight, end } = this.#metrics
+    const { viewportHeight, rowHeight, maxScrollTop } = this.#metrics
     const { total } = this.#lines
     this.#metrics.top = top
     if (this.#mode === 'following' && delta > 0) return
-    const isAtEnd = top >= end - scrollTolerancePx
+    const isAtEnd = top >= maxScrollTop - scrollTolerancePx
     this.#position = isAtEnd
       ? alignBottom(Math.max(0, total - 1), viewportHeight, this.#painter.heightAt)
       : fromScrollTop(top, rowHeight, total, this.#painter.heightAt)
@@ -342,14 +342,14 @@ export class LogGrid {
     const { total } = this.#lines
     if (total === 0) return false
     this.stopFollowing()
-    const number = -1 // The first and last lines may not be loaded.
-    this.#cursor = { anchor: { index: 0, number }, active: { index: total - 1, number } }
+    const seq = -1 // The first and last lines may not be loaded.
+    this.#cursor = { anchor: { index: 0, seq }, activeLine: { index: total - 1, seq } }
     this.#paint()
     return true
   }
 
-  #setCursor(active: LineRef, isExtending: boolean): void {
-    this.#cursor = { active, anchor: isExtending ? (this.#cursor?.anchor ?? active) : active }
+  #setCursor(activeLine: LineRef, isExtending: boolean): void {
+    this.#cursor = { activeLine, anchor: isExtending ? (this.#cursor?.anchor ?? activeLine) : activeLine }
   }
 
   #clearSelection(): boolean {
@@ -371,7 +371,7 @@ export class LogGrid {
     if (total === 0 || isPastEnd) return true
     const index = Math.max(0, Math.min(total - 1, target))
     this.stopFollowing()
-    this.#setCursor({ index, number: this.#lines.entry(index)?.seq ?? -1 }, isExtending)
+    this.#setCursor({ index, seq: this.#lines.entry(index)?.seq ?? -1 }, isExtending)
     this.#currentMatch = null
     this.#scrollIntoView(index)
     return true
@@ -380,8 +380,8 @@ export class LogGrid {
   #scrollIntoView(index: number): void {
     const { total } = this.#lines
     const isOffscreen = this.#painter.at(index) === undefined
-    const middle = { index: Math.max(0, index - Math.floor(this.#pageSize / 3)), offset: 0 }
-    const origin = isOffscreen && index > 0 && index < total - 1 ? middle : this.#position
+    const jumpPosition = { index: Math.max(0, index - Math.floor(this.#pageSize / 3)), offset: 0 }
+    const origin = isOffscreen && index > 0 && index < total - 1 ? jumpPosition : this.#position
     this.#position = revealLine(origin, index, this.#metrics.viewportHeight, this.#painter.heightAt)
     this.#paint()
   }
@@ -389,9 +389,9 @@ export class LogGrid {
   #paint(): void {
     if (this.#metrics.viewportHeight === 0) return
     const highlights: Highlights = {
-      active: this.#cursor?.active.index,
+      activeLine: this.#cursor?.activeLine.index,
       selected: this.#cursor === null ? null : getSelectedRange(this.#cursor),
-      hit: this.#currentMatch?.index,
+      currentMatch: this.#currentMatch?.index,
       cleared: this.#cleared,
     }
     if (this.#mode === 'following') this.#position = this.#painter.paintEnd(highlights)
@@ -406,7 +406,7 @@ export class LogGrid {
 
   #updateAria(): void {
     const { scroller, id } = this.#elements
-    const active = this.#cursor?.active.index
+    const active = this.#cursor?.activeLine.index
     const isDrawn = active !== undefined && this.#painter.at(active) !== undefined
     setAttribute(scroller, 'aria-activedescendant', isDrawn ? `${id}${active}` : null)
     // While following, the row count changes constantly, so report it as unknown.
@@ -419,11 +419,15 @@ export class LogGrid {
       this.#isEmpty = isEmpty
       this.#props.onEmpty(isEmpty)
     }
-    const index = this.#cursor?.active.index
+    const index = this.#cursor?.activeLine.index
     const entry = index === undefined ? undefined : this.#lines.entry(index)
-    const selected = this.selection?.count ?? 0
-    if (entry?.seq === this.#lastCursorState.entry?.seq && selected === this.#lastCursorState.selected) return
-    const cursorState = { entry, selected }
+    const selectedCount = this.selection?.count ?? 0
+    if (
+      entry?.seq === this.#lastCursorState.entry?.seq &&
+      selectedCount === this.#lastCursorState.selectedCount
+    )
+      return
+    const cursorState = { entry, selectedCount }
     this.#lastCursorState = cursorState
     startTransition(() => this.#props.onCursor(cursorState))
   }

@@ -65,7 +65,7 @@ export function LogLines(props: LogLinesProps) {
       event.stopPropagation()
       return
     }
-    const active = grid.current?.active
+    const active = grid.current?.activeLine
     if (active == null) return
     const command = commandOf(event)
     if (command === 'Enter') props.onOpen()

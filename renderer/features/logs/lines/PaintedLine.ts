@@ -10,7 +10,7 @@ import {
   truncateText,
 } from './cells.ts'
 import styles from './Lines.module.css'
-import spans from './Spans.module.css'
+import spanStyles from './Spans.module.css'
 import { type Segment, splitSegments } from './segments.ts'
 import { formatLogTime } from './times.ts'
 
@@ -19,7 +19,7 @@ export interface LineHighlights {
   readonly isSelected: boolean
   readonly isCurrentHit: boolean
   /** Set only on the first line after the view was cleared. */
-  readonly cleared: string | null
+  readonly clearedLabel: string | null
 }
 
 /**
@@ -67,7 +67,7 @@ export class PaintedLine {
     else this.#showLine(entry, now)
   }
 
-  setHighlights({ isActive, isSelected, isCurrentHit, cleared }: LineHighlights): void {
+  setHighlights({ isActive, isSelected, isCurrentHit, clearedLabel }: LineHighlights): void {
     const entry = this.#entry
     const className = [
       styles.line,
@@ -77,7 +77,7 @@ export class PaintedLine {
       isSelected ? styles.selected : '',
       isActive ? styles.active : '',
       isCurrentHit ? styles.currentHit : '',
-      cleared !== null ? styles.cleared : '',
+      clearedLabel !== null ? styles.cleared : '',
     ]
       .filter(name => name !== '')
       .join(' ')
@@ -85,8 +85,8 @@ export class PaintedLine {
     this.#className = className
     this.element.className = className
     this.element.setAttribute('aria-selected', String(isSelected))
-    if (cleared === null) this.element.removeAttribute('data-cleared')
-    else this.element.setAttribute('data-cleared', cleared)
+    if (clearedLabel === null) this.element.removeAttribute('data-cleared')
+    else this.element.setAttribute('data-cleared', clearedLabel)
   }
 
   /** Refreshes a relative timestamp. */
@@ -211,7 +211,7 @@ function setSegments(element: HTMLElement, segments: readonly Segment[]): void {
     ...segments.map(({ text, classes }) => {
       if (classes.length === 0) return text
       const span = document.createElement(classes.includes('hit') ? 'mark' : 'span')
-      span.className = classes.map(name => spans[name] ?? styles[name] ?? '').join(' ')
+      span.className = classes.map(name => spanStyles[name] ?? styles[name] ?? '').join(' ')
       span.textContent = text
       return span
     }),

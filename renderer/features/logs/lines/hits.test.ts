@@ -23,8 +23,8 @@ it.each([null, search(''), search('(', { isPattern: true })])('returns no matche
 })
 
 it('does not backtrack catastrophically', () => {
-  const hits = createMatcher(search('(a+)+c', { isPattern: true }))
-  expect(hits?.(`${'a'.repeat(1000)}b`)).toEqual([])
+  const findMatches = createMatcher(search('(a+)+c', { isPattern: true }))
+  expect(findMatches?.(`${'a'.repeat(1000)}b`)).toEqual([])
 })
 
 it('reports an invalid pattern', () => {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { initialBounds, locate } from './locate.ts'
 
-const createWindow = (numbers: readonly number[], start: number, count: number) => ({
+const createWindow = (lineNumbers: readonly number[], start: number, count: number) => ({
   start,
-  entries: numbers.slice(start, start + count).map(number => ({ seq: number })),
-  total: numbers.length,
+  entries: lineNumbers.slice(start, start + count).map(lineNumber => ({ seq: lineNumber })),
+  total: lineNumbers.length,
 })
 const sequence = (step: number, length: number, from = 0): readonly number[] =>
   Array.from({ length }, (_, index) => from + index * step)
@@ -14,8 +14,8 @@ it.each([
   ['returns the next line for a filtered-out line', sequence(10, 100), 0, 15, 2],
   ['returns the first line for an evicted line', sequence(1, 1000, 500), 0, 12, 0],
   ['returns the last line for a future line', sequence(1, 100), 50, 1000, 99],
-])('%s', (_rule, numbers, start, number, index) => {
-  expect(locate(createWindow(numbers, start, 50), number)).toEqual({ type: 'found', index })
+])('%s', (_rule, lineNumbers, start, lineNumber, index) => {
+  expect(locate(createWindow(lineNumbers, start, 50), lineNumber)).toEqual({ type: 'found', index })
 })
 
 it('returns index 0 for an empty log', () => {
@@ -23,21 +23,21 @@ it('returns index 0 for an empty log', () => {
 })
 
 /** A deterministic, unevenly distributed subset of line numbers. */
-const uneven = Array.from({ length: 300_000 }, (_, index) => index).filter(
+const unevenLines = Array.from({ length: 300_000 }, (_, index) => index).filter(
   index => (index * 2654435761) % 7 < 2 || index % 100_000 < 20_000,
 )
 
 it.each([0, 1, 19_999, 60_000, 150_007, 299_990])(
   'finds line %d from a distant window in a few steps',
-  number => {
-    for (const from of [0, Math.floor(uneven.length / 2), uneven.length - 100]) {
+  lineNumber => {
+    for (const from of [0, Math.floor(unevenLines.length / 2), unevenLines.length - 100]) {
       let start = from
       let bounds = initialBounds
       for (;;) {
-        const result = locate(createWindow(uneven, start, 100), number, bounds)
+        const result = locate(createWindow(unevenLines, start, 100), lineNumber, bounds)
         if (result.type === 'found') {
-          const expected = uneven.findIndex(candidate => candidate >= number)
-          expect(result.index).toBe(expected < 0 ? uneven.length - 1 : expected)
+          const expected = unevenLines.findIndex(candidate => candidate >= lineNumber)
+          expect(result.index).toBe(expected < 0 ? unevenLines.length - 1 : expected)
           break
         }
         start = result.start

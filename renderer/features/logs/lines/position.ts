@@ -49,13 +49,13 @@ export function revealLine(
 
 /** Returns the position that aligns a line with the bottom edge. */
 export function alignBottom(index: number, viewport: number, heightAt: (index: number) => number): Position {
-  let top = index
+  let topIndex = index
   let height = heightAt(index)
-  while (height < viewport && top > 0) {
-    top -= 1
-    height += heightAt(top)
+  while (height < viewport && topIndex > 0) {
+    topIndex -= 1
+    height += heightAt(topIndex)
   }
-  return { index: top, offset: Math.max(0, Math.min(height - viewport, heightAt(top) - 1)) }
+  return { index: topIndex, offset: Math.max(0, Math.min(height - viewport, heightAt(topIndex) - 1)) }
 }
 
 /** Converts a position to a scroll offset, assuming that every line is `rowHeight` pixels high. */
@@ -74,7 +74,7 @@ export function fromScrollTop(
   total: number,
   heightAt: (index: number) => number,
 ): Position {
-  const exact = Math.max(0, Math.min(total - 1, scrollTop / rowHeight))
-  const index = Math.max(0, Math.floor(exact + 1e-6))
-  return { index, offset: Math.max(0, exact - index) * heightAt(index) }
+  const fractionalIndex = Math.max(0, Math.min(total - 1, scrollTop / rowHeight))
+  const index = Math.max(0, Math.floor(fractionalIndex + 1e-6))
+  return { index, offset: Math.max(0, fractionalIndex - index) * heightAt(index) }
 }

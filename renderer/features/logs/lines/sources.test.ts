@@ -9,7 +9,7 @@ const source = (id: number, pod: string, container = 'app', namespace = 'shop'):
   container,
   kind: 'container',
   phase: 'live',
-  lines: 0,
+  lineCount: 0,
 })
 const labels = (...sources: readonly LogSource[]) =>
   [...buildSourceTags(sources).values()].map(({ label }) => label)

@@ -42,12 +42,12 @@ function podKey({ namespace, pod }: LogSource): string {
 function assignColor(name: string, usedColors: Set<number>): number {
   let hash = 0
   for (let index = 0; index < name.length; index++) hash = (hash * 31 + name.charCodeAt(index)) >>> 0
-  const first = hash % paletteSize
+  const preferredColor = hash % paletteSize
   for (let step = 0; step < paletteSize; step++) {
-    const color = (first + step) % paletteSize
+    const color = (preferredColor + step) % paletteSize
     if (usedColors.has(color)) continue
     usedColors.add(color)
     return color
   }
-  return first
+  return preferredColor
 }

@@ -111,7 +111,7 @@ function MoreMenu({ moveAction, cursor, isDetailOpen, actions }: LogViewerProps)
           id: 'copy',
           label: 'Copy selected lines',
           keys: 'c',
-          isDisabled: cursor.selected === 0,
+          isDisabled: cursor.selectedCount === 0,
           run: actions.copySelected,
         },
         {

@@ -24,14 +24,14 @@ export function LineMenu({ target, onClose, ...viewer }: LineMenuProps) {
 
 function getLineEntries({ entry, column }: LineMenuTarget, viewer: LogViewerProps): readonly MenuEntry[] {
   const { params, actions } = viewer
-  const common: readonly MenuEntry[] = [
+  const commonEntries: readonly MenuEntry[] = [
     { id: 'copy', label: 'Copy selected lines', keys: 'c', run: actions.copySelected },
     { id: 'detail', label: 'Line details', keys: 'Enter', run: actions.openDetail },
   ]
-  if (entry.type === 'mark') return common
+  if (entry.type === 'mark') return commonEntries
   const keys = column === null ? params.looks.columns : [column]
   return [
-    ...common,
+    ...commonEntries,
     ...keys.flatMap(key => getFieldEntries(entry, key, actions)),
     ...getSourceEntries(entry, viewer),
     { id: 'around', label: 'Show surrounding lines', run: actions.clearFilter },
@@ -83,8 +83,8 @@ function getSourceEntries(
 function getColumnEntries(column: string, { params, actions }: LogViewerProps): readonly MenuEntry[] {
   const { columns } = params.looks
   const index = columns.indexOf(column)
-  const rest = columns.toSpliced(index, 1)
-  const moveTo = (position: number) => actions.setColumns(rest.toSpliced(position, 0, column))
+  const otherColumns = columns.toSpliced(index, 1)
+  const moveTo = (position: number) => actions.setColumns(otherColumns.toSpliced(position, 0, column))
   return [
     {
       id: 'exists',
@@ -99,6 +99,6 @@ function getColumnEntries(column: string, { params, actions }: LogViewerProps): 
       run: () => moveTo(index + 1),
     },
     { id: 'copy', label: 'Copy name', run: () => void copyText(column, 'the column name') },
-    { id: 'remove', label: 'Remove column', run: () => actions.setColumns(rest) },
+    { id: 'remove', label: 'Remove column', run: () => actions.setColumns(otherColumns) },
   ]
 }

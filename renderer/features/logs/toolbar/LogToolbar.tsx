@@ -5,13 +5,13 @@ import type { LogViewerProps } from '../props.ts'
 import { SourceMenu } from './SourceMenu.tsx'
 
 const tailPresets = [100, 500, 1000, 10_000] as const
-const minute = 60
+const secondsPerMinute = 60
 const sincePresets = [
-  [5 * minute, '5 min'],
-  [15 * minute, '15 min'],
-  [60 * minute, '1 h'],
-  [360 * minute, '6 h'],
-  [1440 * minute, '24 h'],
+  [5 * secondsPerMinute, '5 min'],
+  [15 * secondsPerMinute, '15 min'],
+  [60 * secondsPerMinute, '1 h'],
+  [360 * secondsPerMinute, '6 h'],
+  [1440 * secondsPerMinute, '24 h'],
 ] as const
 
 /** The source, time range, filter and search controls. */
@@ -56,10 +56,10 @@ function buildOptions(presets: readonly (readonly [number, string])[], current: 
 
 function Filter({ params, logs, onChange, actions }: LogViewerProps) {
   const { filter } = params
-  const set = (patch: Partial<LogFilterParams>) => onChange({ filter: { ...filter, ...patch } })
+  const setFilter = (patch: Partial<LogFilterParams>) => onChange({ filter: { ...filter, ...patch } })
   const getToggleProps = (flag: 'isCaseSensitive' | 'isPattern' | 'isInverted') => ({
     isOn: filter[flag],
-    onPress: () => set({ [flag]: !filter[flag] }),
+    onPress: () => setFilter({ [flag]: !filter[flag] }),
   })
   return (
     <div className={styles.field} data-log-field="filter">
@@ -69,10 +69,10 @@ function Filter({ params, logs, onChange, actions }: LogViewerProps) {
         isMono
         placeholder={filter.isInverted ? 'Exclude…' : 'Filter…'}
         value={filter.text}
-        onChange={text => set({ text })}
+        onChange={text => setFilter({ text })}
         onSubmit={actions.focusLines}
-        onEscape={() => (filter.text === '' ? actions.focusLines() : set({ text: '' }))}
-        error={logs.problems.filter ?? undefined}
+        onEscape={() => (filter.text === '' ? actions.focusLines() : setFilter({ text: '' }))}
+        error={logs.patternErrors.filter ?? undefined}
         after={
           <>
             {filter.text !== '' && (
@@ -84,7 +84,7 @@ function Filter({ params, logs, onChange, actions }: LogViewerProps) {
                   detail: describeContextLines(lines),
                 }))}
                 value={String(filter.around)}
-                onChange={lines => set({ around: Number(lines) })}
+                onChange={lines => setFilter({ around: Number(lines) })}
               />
             )}
             <InlineToggle label="Match case in filter" {...getToggleProps('isCaseSensitive')}>
@@ -110,11 +110,11 @@ function describeContextLines(lines: number): string {
 function Search({ params, logs, onChange, actions }: LogViewerProps) {
   const { looks: display } = params
   const { search } = display
-  const set = (patch: Partial<typeof search>) =>
+  const setSearch = (patch: Partial<typeof search>) =>
     onChange({ looks: { ...display, search: { ...search, ...patch } } })
   const getToggleProps = (flag: 'isCaseSensitive' | 'isPattern') => ({
     isOn: search[flag],
-    onPress: () => set({ [flag]: !search[flag] }),
+    onPress: () => setSearch({ [flag]: !search[flag] }),
   })
   const submit = () => {
     actions.focusLines()
@@ -129,10 +129,10 @@ function Search({ params, logs, onChange, actions }: LogViewerProps) {
         isFilter
         placeholder="Find…"
         value={search.text}
-        onChange={text => set({ text })}
+        onChange={text => setSearch({ text })}
         onSubmit={submit}
-        onEscape={() => (search.text === '' ? actions.focusLines() : set({ text: '' }))}
-        error={logs.problems.search ?? undefined}
+        onEscape={() => (search.text === '' ? actions.focusLines() : setSearch({ text: '' }))}
+        error={logs.patternErrors.search ?? undefined}
         before={<Icon name="search" />}
         after={
           <>
@@ -140,7 +140,7 @@ function Search({ params, logs, onChange, actions }: LogViewerProps) {
               <KeyHint keys="/" />
             ) : (
               <span className="figure-text caption-text" role="status">
-                {formatMatchCount(logs.stats?.hits ?? null)}
+                {formatMatchCount(logs.stats?.hitCount ?? null)}
               </span>
             )}
             <InlineToggle label="Match case in search" {...getToggleProps('isCaseSensitive')}>

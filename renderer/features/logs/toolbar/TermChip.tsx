@@ -56,7 +56,7 @@ interface TermFieldsProps {
 
 function TermFields({ term, onChange, onDone }: TermFieldsProps) {
   const [value, setValue] = useState(term.value)
-  const set = (text: string) => {
+  const changeValue = (text: string) => {
     setValue(text)
     onChange({ ...term, value: text })
   }
@@ -69,7 +69,7 @@ function TermFields({ term, onChange, onDone }: TermFieldsProps) {
         onChange={operator => onChange({ ...term, how: operator })}
       />
       {term.how !== 'exists' && (
-        <TextField label="Value" isMono value={value} onChange={set} onSubmit={onDone} autoFocus />
+        <TextField label="Value" isMono value={value} onChange={changeValue} onSubmit={onDone} autoFocus />
       )}
     </>
   )

@@ -31,12 +31,12 @@ export function ContextsSelect(props: ContextsSelectProps) {
   const list = useContextList()
   const getContextName = useContextLabels()
   if ((list?.contexts.length ?? 0) < 2 && merged.length === 0) return null
-  const text = String(merged.length + 1)
+  const countText = String(merged.length + 1)
   return (
     <DialogTrigger>
       <Button label={`Contexts: ${[primary, ...merged].map(getContextName).join(', ')}`}>
         Contexts
-        <span className="strong">{text}</span>
+        <span className="strong">{countText}</span>
         <Icon name="chevronDown" />
       </Button>
       <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom start">
@@ -51,8 +51,8 @@ export function ContextsSelect(props: ContextsSelectProps) {
 function ContextOptions({ primary, merged, onChange }: ContextsSelectProps) {
   const [text, setText] = useState('')
   const field = useRef<HTMLInputElement>(null)
-  const options = useRef<HTMLDivElement>(null)
-  const firstClosed = useRef<HTMLButtonElement>(null)
+  const listBox = useRef<HTMLDivElement>(null)
+  const firstOpenButton = useRef<HTMLButtonElement>(null)
   const entries = useContextList()?.contexts ?? []
   const sessions = useSessions() ?? []
   const isOpen = (id: ContextId) =>
@@ -70,7 +70,7 @@ function ContextOptions({ primary, merged, onChange }: ContextsSelectProps) {
     field.current?.focus()
   }
   const focusResults = () =>
-    selectable.length > 0 ? focusFirstOption(options.current) : firstClosed.current?.focus()
+    selectable.length > 0 ? focusFirstOption(listBox.current) : firstOpenButton.current?.focus()
   /** Enter toggles the only match. For a closed context, it only focuses the Open button. */
   const submit = () => {
     const [match, ...otherMatches] = selectable
@@ -97,7 +97,7 @@ function ContextOptions({ primary, merged, onChange }: ContextsSelectProps) {
         />
       </div>
       <ListBox
-        ref={options}
+        ref={listBox}
         aria-label="Contexts in this list"
         className={styles.list ?? ''}
         selectionMode="multiple"
@@ -116,7 +116,7 @@ function ContextOptions({ primary, merged, onChange }: ContextsSelectProps) {
       <ClosedContexts
         entries={closed}
         isSearch={query !== ''}
-        firstButtonRef={firstClosed}
+        firstButtonRef={firstOpenButton}
         onAdd={entry => setSelection([...merged, entry.id])}
       />
       <div className={styles.footer}>
@@ -167,7 +167,7 @@ function ClosedContexts({ entries, isSearch, firstButtonRef, onAdd }: ClosedCont
   const open = useContextOpener()
   if (entries.length === 0) return null
   const visible = isSearch || entries.length <= maxClosedContexts ? entries.slice(0, maxClosedContexts) : []
-  const rest = entries.length - visible.length
+  const hiddenCount = entries.length - visible.length
   return (
     <section className={styles.closed} aria-label="Contexts that are not open">
       <h3 className={styles.heading}>Not open</h3>
@@ -188,11 +188,11 @@ function ClosedContexts({ entries, isSearch, firstButtonRef, onAdd }: ClosedCont
           </Button>
         </div>
       ))}
-      {rest > 0 && (
+      {hiddenCount > 0 && (
         <p className={styles.hint}>
           {visible.length === 0
-            ? `${rest} more contexts are not open. Type a name to find one.`
-            : `${rest} more contexts match.`}
+            ? `${hiddenCount} more contexts are not open. Type a name to find one.`
+            : `${hiddenCount} more contexts match.`}
         </p>
       )}
     </section>

@@ -8,12 +8,12 @@ import styles from './ResourceList.module.css'
 import type { YamlCopyController } from './useYamlCopy.ts'
 
 /** Copies the selected rows, or all that match, as names, CSV or YAML. */
-export function CopyMenu({ params, selected, targetRows, snapshot, yaml, contextDisplay }: ListModel) {
+export function CopyMenu({ params, selected, targetRows, snapshot, yamlCopy, contextDisplay }: ListModel) {
   const { matching } = snapshot
   const scope = describeCopyScope(selected.size, matching)
   return (
     <>
-      {yaml.isRunning && <Progress yaml={yaml} />}
+      {yamlCopy.isRunning && <Progress yaml={yamlCopy} />}
       <Menu
         label="Copy"
         trigger={
@@ -32,7 +32,7 @@ export function CopyMenu({ params, selected, targetRows, snapshot, yaml, context
             id: 'yaml',
             label: getYamlCopyLabel(targetRows, selected.size),
             isDisabled: targetRows.length === 0,
-            run: () => yaml.start(targetRows),
+            run: () => yamlCopy.start(targetRows),
           },
           {
             id: 'csv',
@@ -41,15 +41,17 @@ export function CopyMenu({ params, selected, targetRows, snapshot, yaml, context
           },
         ]}
       />
-      {!yaml.isRunning && yaml.state !== null && <Failures yaml={yaml} contextDisplay={contextDisplay} />}
+      {!yamlCopy.isRunning && yamlCopy.state !== null && (
+        <Failures yamlCopy={yamlCopy} contextDisplay={contextDisplay} />
+      )}
     </>
   )
 }
 
-export function getYamlCopyLabel(targetRows: readonly Row[], selected: number): string {
+export function getYamlCopyLabel(targetRows: readonly Row[], selectedCount: number): string {
   const [row] = targetRows
-  if (selected > maxYamlObjects) return `YAML (first ${maxYamlObjects} selected)`
-  if (selected > 0) return `YAML (${selected} selected)`
+  if (selectedCount > maxYamlObjects) return `YAML (first ${maxYamlObjects} selected)`
+  if (selectedCount > 0) return `YAML (${selectedCount} selected)`
   return row === undefined ? 'YAML (select a row first)' : `YAML (${visibleText(row.name)})`
 }
 
@@ -63,18 +65,18 @@ function Progress({ yaml }: { readonly yaml: YamlCopyController }) {
   )
 }
 
-function Failures({ yaml, contextDisplay }: Pick<ListModel, 'yaml' | 'contextDisplay'>) {
-  const { state } = yaml
+function Failures({ yamlCopy, contextDisplay }: Pick<ListModel, 'yamlCopy' | 'contextDisplay'>) {
+  const { state } = yamlCopy
   if (state === null) return null
-  const copied = state.total - state.failures.length
-  const copyAgain = () => void copyText(state.text ?? '', `${copied} objects as YAML`)
+  const copiedCount = state.total - state.failures.length
+  const copyAgain = () => void copyText(state.text ?? '', `${copiedCount} objects as YAML`)
   return (
     <Dialog
-      title={copied === 0 ? 'Copy failed' : `Copied ${copied} of ${state.total} as YAML`}
+      title={copiedCount === 0 ? 'Copy failed' : `Copied ${copiedCount} of ${state.total} as YAML`}
       isWide
-      onClose={yaml.reset}
-      actions={copied > 0 && <Button onPress={copyAgain}>Copy again</Button>}
-      primary={{ text: 'Close', onPress: yaml.reset }}
+      onClose={yamlCopy.reset}
+      actions={copiedCount > 0 && <Button onPress={copyAgain}>Copy again</Button>}
+      primary={{ text: 'Close', onPress: yamlCopy.reset }}
     >
       <p>Could not load these objects:</p>
       <ul className={styles.failures}>

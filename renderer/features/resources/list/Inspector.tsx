@@ -29,18 +29,18 @@ export function Inspector({
   const isMerged = query.merged.length > 0
   const { health } = row
   const inapplicable = getInapplicableRowActions([row], kind, columns)
-  const streams = getRowStreamActions(row, refOf).filter(({ id }) => id === 'logs' || id === 'shell')
+  const streamActions = getRowStreamActions(row, refOf).filter(({ id }) => id === 'logs' || id === 'shell')
   const isSnapshot = useContextEntry(row.context)?.origin === 'snapshot'
   // Check access once per namespace, and check the individual object only if that is denied.
   const namespaceAccess = usePermissions(
     row.context,
     isSnapshot ? null : { ...refOf(row), name: '' },
-    streams,
+    streamActions,
   )
   const objectAccess = usePermissions(
     row.context,
-    streams.every(namespaceAccess.allows) ? null : refOf(row),
-    streams,
+    streamActions.every(namespaceAccess.allows) ? null : refOf(row),
+    streamActions,
   )
   const fields = columns
     .map((column, index) => ({ column, cell: row.cells[index] }))
@@ -91,7 +91,7 @@ export function Inspector({
         <Button keys="h" onPress={() => open(row, 'history')}>
           History
         </Button>
-        {streams
+        {streamActions
           .filter(({ id }) => !inapplicable.has(id))
           .filter(
             action =>

@@ -36,12 +36,12 @@ export function ListNotices({
   plural,
   isNamespaced,
   contextName,
-  isBlocking,
-}: Omit<ListStateProps, 'onChange'> & { readonly isBlocking: boolean }) {
+  isEmpty,
+}: Omit<ListStateProps, 'onChange'> & { readonly isEmpty: boolean }) {
   const isDisconnected = useIsDisconnected(snapshot.sources[0]?.context ?? '')
   const liveness = isDisconnected ? null : getLiveness(snapshot.sources)
   // If there are no rows, the empty state shows the notices instead.
-  const notices = isBlocking
+  const notices = isEmpty
     ? []
     : getNotices(snapshot.sources, plural, isNamespaced).filter(
         ({ canRetry }) => !(isDisconnected && canRetry),
@@ -122,7 +122,7 @@ export function ListEmptyState({
       <EmptyState
         tone={notice.tone}
         title={notice.title}
-        detail={`${notice.detail} ${formatContextNames(notice, contextName)} ${isNamespaced && isDenied(notice) ? 'If you have access to a specific namespace, enter its name in the Namespaces menu.' : ''}`}
+        detail={`${notice.detail} ${formatContextNames(notice, contextName)} ${isNamespaced && isDeniedClusterWide(notice) ? 'If you have access to a specific namespace, enter its name in the Namespaces menu.' : ''}`}
         causes={notice.causes}
         actions={<NoticeActions notice={notice} onChange={onChange} resource={resource} />}
       />
@@ -152,7 +152,7 @@ export function ListEmptyState({
   )
 }
 
-function isDenied({ sources }: Notice): boolean {
+function isDeniedClusterWide({ sources }: Notice): boolean {
   return sources.some(({ status, namespace }) => status.phase === 'denied' && namespace === '')
 }
 
@@ -166,7 +166,7 @@ function NoticeActions({ notice, onChange, resource }: NoticeActionsProps) {
   const { readableNamespaces } = notice
   const showPermissions = ({ context, namespace }: SourceStatus) =>
     navigate(addressOf.forbidden(context, 'list', { resource, namespace, name: '' }))
-  const denied = notice.sources.find(({ status }) => status.phase === 'denied')
+  const deniedSource = notice.sources.find(({ status }) => status.phase === 'denied')
   return (
     <>
       {readableNamespaces.length > 1 && (
@@ -179,7 +179,7 @@ function NoticeActions({ notice, onChange, resource }: NoticeActionsProps) {
           {`Namespace ${namespace}`}
         </Button>
       ))}
-      {denied && <Button onPress={() => showPermissions(denied)}>Check permissions</Button>}
+      {deniedSource && <Button onPress={() => showPermissions(deniedSource)}>Check permissions</Button>}
       {notice.canRetry && <RetryButton contexts={contextsOf(notice)} />}
       {notice.isInvalidRequest && <ClearSelectors onChange={onChange} />}
     </>

@@ -80,20 +80,20 @@ function ListOperations({ context, operations, targetRows, snapshot, refOf }: Li
   const ref = row !== undefined && row.key === checkedKey ? refOf(row) : null
   const { allows } = usePermissions(row?.context ?? context, ref, operations)
   if (operations.length === 0) return null
-  const allowed = toMenuEntries(operations.filter(allows))
+  const allowedEntries = toMenuEntries(operations.filter(allows))
   const noPermissionEntry = {
     id: 'none',
     label: 'No permission to change these objects',
     isDisabled: true,
     run: () => undefined,
   }
-  const check = () => setCheckedKey(row?.key)
+  const checkAccess = () => setCheckedKey(row?.key)
   return (
-    <span onPointerEnter={check} onFocusCapture={check}>
+    <span onPointerEnter={checkAccess} onFocusCapture={checkAccess}>
       <Menu
         label="Actions"
         trigger={<DropdownButton>Actions</DropdownButton>}
-        entries={allowed.length > 0 ? allowed : [noPermissionEntry]}
+        entries={allowedEntries.length > 0 ? allowedEntries : [noPermissionEntry]}
       />
     </span>
   )

@@ -41,8 +41,8 @@ export function NamespaceSelect({ contexts, selected, onChange }: NamespaceSelec
   )
 }
 
-function formatPermissionNote(contextCount: number, incomplete: readonly string[]): string {
-  const scope = contextCount === 1 ? 'this cluster' : incomplete.join(', ')
+function formatPermissionNote(contextCount: number, deniedContexts: readonly string[]): string {
+  const scope = contextCount === 1 ? 'this cluster' : deniedContexts.join(', ')
   return `No permission to list namespaces in ${scope}. Showing namespaces from the kubeconfig and settings. Enter a name to add another namespace.`
 }
 

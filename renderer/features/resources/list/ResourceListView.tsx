@@ -30,7 +30,7 @@ import { SourceStrip } from './SourceStrip.tsx'
 import { rememberUserFilters } from './typedFilters.ts'
 import { useColumnPreferences, useWidths } from './useColumnPreferences.ts'
 import { useContextDisplay } from './useContextDisplay.ts'
-import { runRowKey, useListActions } from './useListActions.ts'
+import { runRowCommand, useListActions } from './useListActions.ts'
 import { useListUsage, withUsageColumns } from './useListUsage.ts'
 import { usePublishListStats } from './usePublishListStats.ts'
 import { useScrollPosition } from './useScrollPosition.ts'
@@ -76,11 +76,11 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   usePublishListStats(context, resource, snapshot)
   const refOf = (row: Row) => objectRefOf(row, getServedResource(snapshot.sources, row.context, resource))
   const open = (row: Row, tab?: string) => navigate(addressOf.object(row.context, refOf(row), tab))
-  const { row: active, selected } = focus
-  const targetRows = useTargetRows(selected, active, snapshot)
-  const yaml = useYamlCopy(refOf)
+  const { row: activeRow, selected } = focus
+  const targetRows = useTargetRows(selected, activeRow, snapshot)
+  const yamlCopy = useYamlCopy(refOf)
   const operations = getListOperations({ context, kind, query, snapshot, targetRows, refOf }, selected.size)
-  const inspectedRow = useSettledRow(active)
+  const inspectedRow = useSettledRow(activeRow)
   // Use the table's current selection, because React state may lag behind it.
   const getOperations = ({ row, selected }: Pick<Focus, 'row' | 'selected'>) =>
     getRowOperations(
@@ -93,7 +93,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const onKey = createRowKeyHandler({ getOperations, open, refOf }, toggleInspector)
   const list: ListModel = {
     ...{ context, resource, kind, plural, query, params, snapshot, onChange },
-    ...{ selected, active, targetRows, operations, yaml, open, refOf },
+    ...{ selected, activeRow, targetRows, operations, yamlCopy, open, refOf },
     ...{ contextDisplay, columns, usage, hasInspector, onToggleInspector: toggleInspector },
   }
   useListActions(list)
@@ -157,7 +157,7 @@ function ListRows({ list, ...handlers }: ListRowsProps) {
     // Clear the cursor when the list becomes empty.
     if (!hasRows) handlers.onCursorChange(noFocus)
   }, [hasRows, handlers.onCursorChange])
-  const state = {
+  const stateProps = {
     snapshot,
     plural,
     isNamespaced: kind?.namespaced !== false,
@@ -170,7 +170,7 @@ function ListRows({ list, ...handlers }: ListRowsProps) {
       className="pane"
       aria-busy={snapshot.error === null && !(snapshot.isLoaded && isLoaded)}
     >
-      {!isMerged && <ListNotices {...state} isBlocking={!hasRows} />}
+      {!isMerged && <ListNotices {...stateProps} isEmpty={!hasRows} />}
       {hasRows ? (
         <VirtualTable
           {...handlers}
@@ -188,7 +188,7 @@ function ListRows({ list, ...handlers }: ListRowsProps) {
           onResize={resize}
         />
       ) : (
-        <ListEmptyState {...state} query={query} resource={resource} />
+        <ListEmptyState {...stateProps} query={query} resource={resource} />
       )}
     </div>
   )
@@ -207,7 +207,7 @@ function createRowKeyHandler(
     const command = commandOf(event)
     if (command === 'details') onToggleInspector()
     else if (row !== undefined && tabActions.includes(command)) open(row, command)
-    else runRowKey(command, row, refOf)
+    else runRowCommand(command, row, refOf)
   }
 }
 

@@ -26,7 +26,7 @@ export function RowMenu({ row, selected, getOperations, refOf, ...rest }: RowMen
       {...rest}
       context={row.context}
       objectRef={refOf(row)}
-      selection={isSingle ? undefined : pluralize(selected.size, 'selected row')}
+      selectionLabel={isSingle ? undefined : pluralize(selected.size, 'selected row')}
       operations={getOperations({ row, selected })}
     />
   )

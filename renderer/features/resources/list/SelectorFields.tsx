@@ -12,7 +12,8 @@ import { getSelectorErrors } from './selectorErrors.ts'
 /** Inputs for the server-side label and field selectors, with autocompletion. */
 export function SelectorFields(props: ListModel & { readonly autoFocus: boolean }) {
   const { context, resource, kind, query, snapshot, onChange, autoFocus } = props
-  const serverError = snapshot.error?.kind === 'invalid' ? snapshot.error.message : findInvalidError(snapshot)
+  const serverError =
+    snapshot.error?.kind === 'invalid' ? snapshot.error.message : findValidationError(snapshot)
   const errors = getSelectorErrors(query, serverError)
   const [labels, loadLabels] = useLabels(context, resource)
   const getFields = () =>
@@ -73,7 +74,7 @@ function getColumnValues({ columns, rows }: TableSnapshot, name: string): readon
   return [...values].sort().slice(0, 200)
 }
 
-function findInvalidError({ sources }: TableSnapshot): string | undefined {
+function findValidationError({ sources }: TableSnapshot): string | undefined {
   for (const { status } of sources) {
     if (status.phase === 'failed' && status.error.kind === 'invalid') return status.error.message
   }
@@ -97,15 +98,15 @@ function SelectorField({ value, onChange, getTerms, onFocus, ...rest }: Selector
   const input = useRef<HTMLInputElement>(null)
   const [draft, setDraft] = useState(value)
   const [caret, setCaret] = useState<number | null>(null)
-  const [active, setActive] = useState(0)
+  const [activeIndex, setActiveIndex] = useState(0)
   useEffect(() => setDraft(value), [value])
   const suggestions = caret === null ? null : completeSelector(draft, caret, getTerms())
   const options = suggestions?.options ?? []
-  const current = Math.min(active, options.length - 1)
+  const current = Math.min(activeIndex, options.length - 1)
   const edit = (text: string, position: number) => {
     setDraft(text)
     setCaret(position)
-    setActive(0)
+    setActiveIndex(0)
   }
   const accept = (completion: Completion, index: number) => {
     const option = completion.options[index]
@@ -120,8 +121,8 @@ function SelectorField({ value, onChange, getTerms, onFocus, ...rest }: Selector
     else if (suggestions === null) {
       if (event.key !== 'ArrowDown') return
       setCaret(input.current?.selectionStart ?? draft.length)
-    } else if (event.key === 'ArrowDown') setActive((current + 1) % options.length)
-    else if (event.key === 'ArrowUp') setActive((current - 1 + options.length) % options.length)
+    } else if (event.key === 'ArrowDown') setActiveIndex((current + 1) % options.length)
+    else if (event.key === 'ArrowUp') setActiveIndex((current - 1 + options.length) % options.length)
     else if (event.key === 'Tab' && !event.shiftKey) accept(suggestions, current)
     else if (event.key === 'Escape') setCaret(null)
     else return
@@ -163,7 +164,7 @@ function SelectorField({ value, onChange, getTerms, onFocus, ...rest }: Selector
             aria-selected={index === current}
             tabIndex={-1}
             className={`${styles.option} ${index === current ? styles.current : ''}`}
-            onMouseMove={() => setActive(index)}
+            onMouseMove={() => setActiveIndex(index)}
             onMouseDown={event => event.preventDefault()}
             onClick={() => suggestions !== null && accept(suggestions, index)}
           >
@@ -180,17 +181,17 @@ function SelectorField({ value, onChange, getTerms, onFocus, ...rest }: Selector
 /** Sets the ARIA combobox attributes on the input. */
 function useComboboxRole(
   input: React.RefObject<HTMLInputElement | null>,
-  list: string,
-  active: string | null,
+  listId: string,
+  activeOptionId: string | null,
 ): void {
   useEffect(() => {
     const element = input.current
     if (element === null) return
     element.role = 'combobox'
     element.ariaAutoComplete = 'list'
-    element.setAttribute('aria-controls', list)
-    element.ariaExpanded = String(active !== null)
-    if (active === null) element.removeAttribute('aria-activedescendant')
-    else element.setAttribute('aria-activedescendant', active)
-  }, [input, list, active])
+    element.setAttribute('aria-controls', listId)
+    element.ariaExpanded = String(activeOptionId !== null)
+    if (activeOptionId === null) element.removeAttribute('aria-activedescendant')
+    else element.setAttribute('aria-activedescendant', activeOptionId)
+  }, [input, listId, activeOptionId])
 }

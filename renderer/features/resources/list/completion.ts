@@ -25,15 +25,15 @@ const maxOptions = 12
 
 /** Completes the key or value at the caret. */
 export function completeSelector(text: string, caret: number, terms: readonly Term[]): Completion | null {
-  const before = text.slice(0, caret)
-  const setMatch = /(?:^|,)\s*([^\s,=!()]+)\s+(?:not)?in\s*\(\s*(?:[^(),]*,)*\s*([^(),\s]*)$/.exec(before)
+  const prefix = text.slice(0, caret)
+  const setMatch = /(?:^|,)\s*([^\s,=!()]+)\s+(?:not)?in\s*\(\s*(?:[^(),]*,)*\s*([^(),\s]*)$/.exec(prefix)
   if (setMatch !== null) return completeValue(caret, setMatch[1] ?? '', setMatch[2] ?? '', terms)
-  if (isInParentheses(before)) return null
-  const value = /(?:^|,)\s*([^\s,=!()]+)\s*(?:!=|==|=)\s*([^\s,=!()]*)$/.exec(before)
-  if (value !== null) return completeValue(caret, value[1] ?? '', value[2] ?? '', terms)
-  const key = /(?:^|,)\s*!?([^\s,=!()]*)$/.exec(before)
-  if (key === null) return null
-  const input = key[1] ?? ''
+  if (isInParentheses(prefix)) return null
+  const valueMatch = /(?:^|,)\s*([^\s,=!()]+)\s*(?:!=|==|=)\s*([^\s,=!()]*)$/.exec(prefix)
+  if (valueMatch !== null) return completeValue(caret, valueMatch[1] ?? '', valueMatch[2] ?? '', terms)
+  const keyMatch = /(?:^|,)\s*!?([^\s,=!()]*)$/.exec(prefix)
+  if (keyMatch === null) return null
+  const input = keyMatch[1] ?? ''
   const options = findMatches(
     terms.map(term => term.key),
     input,
@@ -68,13 +68,13 @@ function findMatches(texts: readonly string[], input: string): readonly string[]
   return [...matches].sort((a, b) => rank(a) - rank(b))
 }
 
-function isInParentheses(before: string): boolean {
-  return before.lastIndexOf('(') > before.lastIndexOf(')')
+function isInParentheses(prefix: string): boolean {
+  return prefix.lastIndexOf('(') > prefix.lastIndexOf(')')
 }
 
 function formatValueCount(terms: readonly Term[], key: string): string {
-  const values = terms.find(term => term.key === key)?.values.length ?? 0
-  return values === 0 ? '' : `${values} ${values === 1 ? 'value' : 'values'}`
+  const count = terms.find(term => term.key === key)?.values.length ?? 0
+  return count === 0 ? '' : `${count} ${count === 1 ? 'value' : 'values'}`
 }
 
 export const getLabelTerms = (terms: LabelTerms | null): readonly Term[] => terms?.labels ?? []

@@ -39,7 +39,14 @@ it.each([
     'open',
     'Gatehouse is not connected to https://eu.example.',
   ],
-  ['unreachable', session('unreachable', 'Connection refused.'), [], 'unreachable', 'retry', 'Connection refused.'],
+  [
+    'unreachable',
+    session('unreachable', 'Connection refused.'),
+    [],
+    'unreachable',
+    'retry',
+    'Connection refused.',
+  ],
   [
     'unreachable with stale rows',
     session('unreachable', 'Connection refused.'),
@@ -51,7 +58,14 @@ it.each([
   ['signed out', session('loginNeeded', 'Expired.'), [], 'login required', 'retry', 'Expired.'],
   ['still connecting', session('connecting'), [{ phase: 'waiting' }], 'connecting', null, ''],
   ['live', session('ready'), [{ phase: 'live' }], 'live', null, ''],
-  ['disconnected', session('ready'), [stale], 'stale', 'retry', "Connection reset. This context's rows are out of date."],
+  [
+    'disconnected',
+    session('ready'),
+    [stale],
+    'stale',
+    'retry',
+    "Connection reset. This context's rows are out of date.",
+  ],
   [
     'partly forbidden',
     session('ready'),

@@ -138,9 +138,9 @@ function describeSource({ status, resource, namespace }: SourceStatus, plural: s
   }
 }
 
-function formatDenial(message: string, readable: readonly string[]): string {
-  if (readable.length === 0) return message
-  const scope = readable.length === 1 ? `namespace ${readable[0]}` : `namespaces ${readable.join(', ')}`
+function formatDenial(message: string, namespaces: readonly string[]): string {
+  if (namespaces.length === 0) return message
+  const scope = namespaces.length === 1 ? `namespace ${namespaces[0]}` : `namespaces ${namespaces.join(', ')}`
   return `${message} Showing only ${scope}.`
 }
 
@@ -148,16 +148,16 @@ const severityOrder: readonly (Tone | undefined)[] = ['bad', 'warning', 'unknown
 
 /** Returns the most severe status among a context's namespaces. */
 function pickWorst(statuses: readonly StatusFields[]): StatusFields {
-  const [first = createPendingStatus('waiting')] = [...statuses].sort(
+  const [worst = createPendingStatus('waiting')] = [...statuses].sort(
     (a, b) => severityOrder.indexOf(a.tone) - severityOrder.indexOf(b.tone),
   )
-  return first
+  return worst
 }
 
 /** For example `Live updates from 3 of 5 contexts`. */
 export function formatStatusSummary(statuses: readonly ContextListStatus[]): string {
-  const live = statuses.filter(({ tone }) => tone === 'good').length
-  return live === statuses.length
+  const liveCount = statuses.filter(({ tone }) => tone === 'good').length
+  return liveCount === statuses.length
     ? `Live updates from all ${statuses.length} contexts`
-    : `Live updates from ${live} of ${statuses.length} contexts`
+    : `Live updates from ${liveCount} of ${statuses.length} contexts`
 }

@@ -29,8 +29,8 @@ export function getEmptyReason(
   plural: string,
   isSnapshot: boolean,
 ): EmptyReason {
-  const loading = getLoadingReason(snapshot, plural)
-  if (loading !== null) return { ...loading, isTransient: true, canClear: false }
+  const loadingReason = getLoadingReason(snapshot, plural)
+  if (loadingReason !== null) return { ...loadingReason, isTransient: true, canClear: false }
   if (snapshot.total > 0) {
     return createFilteredReason(
       `No ${plural} match the filter`,

@@ -9,19 +9,17 @@ const columns: readonly Column[] = ['Name', 'Status', 'Restarts', 'Nominated Nod
   priority: 0,
 }))
 
-it.each(
-  [
-    '',
-    'web',
-    'status=Running',
-    'STATUS!=Running|Failed',
-    'nominatednode=a',
-    'namespace=shop context=dev',
-    'http://x',
-    'a>b',
-    '"status > x"',
-  ],
-)('%j needs no hint', filter => {
+it.each([
+  '',
+  'web',
+  'status=Running',
+  'STATUS!=Running|Failed',
+  'nominatednode=a',
+  'namespace=shop context=dev',
+  'http://x',
+  'a>b',
+  '"status > x"',
+])('%j needs no hint', filter => {
   expect(getFilterHint(filter, columns)).toBeNull()
 })
 

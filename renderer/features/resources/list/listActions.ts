@@ -12,7 +12,7 @@ export interface ListAction {
 
 type ActionProvider = () => readonly ListAction[]
 
-let current: ActionProvider | null = null
+let activeProvider: ActionProvider | null = null
 
 /** Offers actions in the command palette while the view is active. */
 export function usePaletteActions(getActions: ActionProvider): void {
@@ -21,14 +21,14 @@ export function usePaletteActions(getActions: ActionProvider): void {
   useEffect(() => {
     if (!isActive) return
     const provider = () => latest.current()
-    current = provider
+    activeProvider = provider
     return () => {
-      if (current === provider) current = null
+      if (activeProvider === provider) activeProvider = null
     }
   }, [isActive])
 }
 
 /** Returns the active view's actions. Most views have none. */
 export function getListActions(): readonly ListAction[] {
-  return current?.() ?? []
+  return activeProvider?.() ?? []
 }

@@ -20,11 +20,11 @@ export interface ListModel {
   readonly selected: ReadonlySet<string>
   /** The selected rows, or else the active row. */
   readonly targetRows: readonly Row[]
-  readonly yaml: YamlCopyController
+  readonly yamlCopy: YamlCopyController
   /** The operations available for `targetRows`. */
   readonly operations: readonly OperationAction[]
   readonly refOf: (row: Row) => ObjectRef
-  readonly active: Row | undefined
+  readonly activeRow: Row | undefined
   readonly open: (row: Row, tab?: string) => void
   readonly contextDisplay: ContextDisplay
   readonly columns: ColumnPreferences

@@ -9,8 +9,8 @@ test.each([
   ['events', resource('', 'events'), 'Last Seen'],
   ['events in events.k8s.io', resource('events.k8s.io', 'events'), 'Last Seen'],
   ['a custom resource named events', resource('example.com', 'events'), 'Name'],
-])('uses the default sort for %s unless one is specified', (_kind, kind, column) => {
-  expect(toViewParams('a', kind, defaultListQuery).sort).toEqual({ column, descending: false })
+])('uses the default sort for %s unless one is specified', (_label, listResource, column) => {
+  expect(toViewParams('a', listResource, defaultListQuery).sort).toEqual({ column, descending: false })
   const sort = { column: 'Reason', descending: true }
-  expect(toViewParams('a', kind, { ...defaultListQuery, sort }).sort).toEqual(sort)
+  expect(toViewParams('a', listResource, { ...defaultListQuery, sort }).sort).toEqual(sort)
 })

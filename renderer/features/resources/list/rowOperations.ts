@@ -32,12 +32,12 @@ export function getRowOperations(
 /** Returns the loaded rows that are selected, or else the active row. */
 export function getTargetRows(
   selected: ReadonlySet<string>,
-  active: Row | undefined,
-  loaded: readonly (Row | undefined)[],
+  activeRow: Row | undefined,
+  loadedRows: readonly (Row | undefined)[],
 ): readonly Row[] {
-  if (selected.size === 0) return active === undefined ? [] : [active]
+  if (selected.size === 0) return activeRow === undefined ? [] : [activeRow]
   const rows = new Map<string, Row>()
-  for (const row of loaded) if (row !== undefined && selected.has(row.key)) rows.set(row.key, row)
+  for (const row of loadedRows) if (row !== undefined && selected.has(row.key)) rows.set(row.key, row)
   return [...rows.values()]
 }
 
@@ -57,10 +57,11 @@ export function getInapplicableRowActions(
   kind: ResourceInfo | null,
   columns: readonly Pick<Column, 'name'>[],
 ): ReadonlySet<string> {
-  const inapplicable = kind === null ? undefined : resourceInfo(kind)?.unavailableActions
-  const names = columns.map(({ name }) => name.toLowerCase())
+  const getUnavailable = kind === null ? undefined : resourceInfo(kind)?.unavailableActions
+  const columnNames = columns.map(({ name }) => name.toLowerCase())
   const [first = [], ...others] = rows.map(
-    ({ cells, health }) => inapplicable?.(column => String(cells[names.indexOf(column)] ?? ''), health) ?? [],
+    ({ cells, health }) =>
+      getUnavailable?.(column => String(cells[columnNames.indexOf(column)] ?? ''), health) ?? [],
   )
   return new Set(first.filter(id => others.every(ids => ids.includes(id))))
 }

@@ -9,12 +9,12 @@ import { type ListAction, usePaletteActions } from './listActions.ts'
 import type { ListModel } from './listModel.ts'
 
 /** Registers the rows' actions with the command palette while the list is active. */
-export function useListActions(input: ListModel): void {
-  usePaletteActions(() => buildActions(input))
+export function useListActions(list: ListModel): void {
+  usePaletteActions(() => buildActions(list))
 }
 
-function buildActions(props: ListModel): readonly ListAction[] {
-  const { params, snapshot, targetRows, selected, active, yaml, open, refOf, operations } = props
+function buildActions(list: ListModel): readonly ListAction[] {
+  const { params, snapshot, targetRows, selected, activeRow, yamlCopy, open, refOf, operations } = list
   const { matching } = snapshot
   if (matching === 0) return []
   const scope = describeCopyScope(selected.size, matching)
@@ -31,32 +31,36 @@ function buildActions(props: ListModel): readonly ListAction[] {
     },
   ]
   if (targetRows.length === 0) return copyActions
-  const yamlCopy: ListAction = {
+  const copyYaml: ListAction = {
     title: `Copy ${getYamlCopyLabel(targetRows, selected.size)}`,
     aliases: ['copy', 'yaml', 'copy yaml'],
-    run: () => yaml.start(targetRows),
+    run: () => yamlCopy.start(targetRows),
   }
-  const subject = selected.size > 0 ? scope : visibleText(active?.name ?? '')
+  const subject = selected.size > 0 ? scope : visibleText(activeRow?.name ?? '')
   const operationItems = operations.map(({ label, aliases, run }) => ({
     title: `${label} ${subject}`,
     aliases,
     run,
   }))
-  if (active === undefined) return [...operationItems, yamlCopy, ...copyActions]
-  const name = visibleText(active.name)
+  if (activeRow === undefined) return [...operationItems, copyYaml, ...copyActions]
+  const name = visibleText(activeRow.name)
   return [
-    ...getRowStreamActions(active, refOf),
+    ...getRowStreamActions(activeRow, refOf),
     ...operationItems,
-    { title: `Open ${name}`, aliases: ['open'], run: () => open(active) },
+    { title: `Open ${name}`, aliases: ['open'], run: () => open(activeRow) },
     {
       title: `Edit ${name}`,
       aliases: ['edit', 'yaml'],
-      run: () => editObject(active.context, refOf(active)),
+      run: () => editObject(activeRow.context, refOf(activeRow)),
     },
-    { title: `Show YAML of ${name}`, aliases: ['yaml', 'open yaml'], run: () => open(active, 'yaml') },
-    { title: `Show related objects of ${name}`, aliases: ['tree', 'map'], run: () => open(active, 'tree') },
-    { title: `Show history of ${name}`, aliases: ['history'], run: () => open(active, 'history') },
-    yamlCopy,
+    { title: `Show YAML of ${name}`, aliases: ['yaml', 'open yaml'], run: () => open(activeRow, 'yaml') },
+    {
+      title: `Show related objects of ${name}`,
+      aliases: ['tree', 'map'],
+      run: () => open(activeRow, 'tree'),
+    },
+    { title: `Show history of ${name}`, aliases: ['history'], run: () => open(activeRow, 'history') },
+    copyYaml,
     ...copyActions,
   ]
 }
@@ -67,7 +71,7 @@ export function getRowStreamActions(row: Row, refOf: (row: Row) => ObjectRef): r
 }
 
 /** Runs the edit or container action bound to a command. */
-export function runRowKey(command: string, row: Row | undefined, refOf: (row: Row) => ObjectRef): void {
+export function runRowCommand(command: string, row: Row | undefined, refOf: (row: Row) => ObjectRef): void {
   if (row === undefined) return
   if (command === 'edit') editObject(row.context, refOf(row))
   else

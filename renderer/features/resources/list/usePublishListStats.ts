@@ -12,12 +12,12 @@ export function usePublishListStats(context: ContextId, resource: Resource, snap
   useEffect(() => {
     if (error !== null) publishListStats(key, null)
     else if (isLoaded) {
-      const contexts = new Set(sources.map(source => source.context)).size
+      const contextCount = new Set(sources.map(source => source.context)).size
       publishListStats(key, {
         matching,
         total,
         changesPerSecond,
-        contexts,
+        contextCount,
         liveness: getMergedLiveness(sources),
       })
     }

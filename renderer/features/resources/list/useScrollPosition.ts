@@ -18,7 +18,7 @@ export function useScrollPosition(container: RefObject<HTMLElement | null>, scro
   const { row, matching, isLoaded, rowHeight } = scroll
   const isActive = useIsViewActive()
   const pendingRow = useRef(row)
-  const height = useLatest(rowHeight)
+  const rowHeightRef = useLatest(rowHeight)
   useEffect(() => {
     const grid = findGrid(container.current)
     if (pendingRow.current === 0 || grid === null || matching === 0) return
@@ -36,7 +36,7 @@ export function useScrollPosition(container: RefObject<HTMLElement | null>, scro
       // Cancel the pending restore once the user scrolls.
       pendingRow.current = 0
       clearTimeout(timer)
-      timer = setTimeout(() => savePosition(element, height.current), debounceMs)
+      timer = setTimeout(() => savePosition(element, rowHeightRef.current), debounceMs)
     }
     element.addEventListener('scroll', onScroll, { capture: true, passive: true })
     return () => {

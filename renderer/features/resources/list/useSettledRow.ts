@@ -11,10 +11,10 @@ export function useSettledRow(row: Row | undefined): Row | undefined {
   const lastKey = useRef(row?.key)
   useEffect(() => {
     const now = performance.now()
-    const sinceMove = now - movedAt.current
+    const msSinceMove = now - movedAt.current
     if (row?.key !== lastKey.current) movedAt.current = now
     lastKey.current = row?.key
-    if (sinceMove >= debounceMs) return setSettled(row)
+    if (msSinceMove >= debounceMs) return setSettled(row)
     const timer = setTimeout(() => setSettled(row), debounceMs)
     return () => clearTimeout(timer)
   }, [row])

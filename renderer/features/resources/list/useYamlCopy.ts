@@ -18,14 +18,14 @@ export interface YamlCopyController {
 export function useYamlCopy(refOf: (row: Row) => ObjectRef): YamlCopyController {
   const [state, setState] = useState<YamlCopyProgress | null>(null)
   const [isRunning, setIsRunning] = useState(false)
-  const run = useRef<{ close(): void } | null>(null)
+  const stream = useRef<{ close(): void } | null>(null)
   const reset = () => {
-    run.current?.close()
-    run.current = null
+    stream.current?.close()
+    stream.current = null
     setIsRunning(false)
     setState(null)
   }
-  useEffect(() => () => run.current?.close(), [])
+  useEffect(() => () => stream.current?.close(), [])
   const start = (rows: readonly Row[]) => {
     reset()
     if (rows.length === 0) return
@@ -33,22 +33,22 @@ export function useYamlCopy(refOf: (row: Row) => ObjectRef): YamlCopyController 
     const onProgress = (next: YamlCopyProgress) => {
       setState(next.text !== null && next.failures.length === 0 ? null : next)
       if (next.text === null) return
-      run.current?.close()
+      stream.current?.close()
       setIsRunning(false)
-      const copied = next.total - next.failures.length
-      if (copied > 0) void copyText(next.text, `${copied} ${copied === 1 ? 'object' : 'objects'} as YAML`)
+      const count = next.total - next.failures.length
+      if (count > 0) void copyText(next.text, `${count} ${count === 1 ? 'object' : 'objects'} as YAML`)
       if (rows.length > maxYamlObjects)
         announce(
           `Copied the first ${maxYamlObjects} of ${rows.length} objects. You can copy up to ${maxYamlObjects} at a time.`,
         )
     }
-    const end = (error?: AppErrorBody) => {
+    const onEnd = (error?: AppErrorBody) => {
       if (error === undefined) return
       reset()
       announce(error.message)
     }
     const objects = rows.slice(0, maxYamlObjects).map(row => ({ context: row.context, ref: refOf(row) }))
-    run.current = engine.openStream('tables.yaml', { objects }, { value: onProgress, end })
+    stream.current = engine.openStream('tables.yaml', { objects }, { value: onProgress, end: onEnd })
   }
   return { state, isRunning, start, reset }
 }

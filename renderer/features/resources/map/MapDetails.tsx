@@ -138,7 +138,7 @@ function CollapsedCardDetails({ context, card }: CollapsedCardDetailsProps): Rea
           )}
         </DetailRow>
       )}
-      {card.folded > 0 && <DetailRow term="Folded">{pluralize(card.folded, 'object')}</DetailRow>}
+      {card.hiddenCount > 0 && <DetailRow term="Folded">{pluralize(card.hiddenCount, 'object')}</DetailRow>}
     </>
   )
 }
@@ -148,9 +148,9 @@ function Relations(
   props: { readonly group: MapGroup; readonly node: MapNode } & Pick<MapDetailsProps, 'onSelect'>,
 ) {
   const { group, node, onSelect } = props
-  return groupRelatedNodes(group, node).map(([label, others]) => (
+  return groupRelatedNodes(group, node).map(([label, relatedNodes]) => (
     <DetailRow key={label} term={label}>
-      {others.slice(0, maxRelations).map(other => (
+      {relatedNodes.slice(0, maxRelations).map(other => (
         <button
           key={other.id}
           type="button"
@@ -160,7 +160,7 @@ function Relations(
           {other.type === 'stack' ? other.title : `${other.kind} ${other.title}`}
         </button>
       ))}
-      {others.length > maxRelations && `${others.length - maxRelations} more`}
+      {relatedNodes.length > maxRelations && `${relatedNodes.length - maxRelations} more`}
     </DetailRow>
   ))
 }
@@ -170,8 +170,8 @@ function ObjectButtons(
 ) {
   const { context, objectRef, onMenu } = props
   const entry = useContextEntry(context)
-  const logs = getStreamActions(context, objectRef, entry).filter(({ id }) => id === 'logs')
-  const { allows } = usePermissions(context, entry?.origin === 'snapshot' ? null : objectRef, logs)
+  const logActions = getStreamActions(context, objectRef, entry).filter(({ id }) => id === 'logs')
+  const { allows } = usePermissions(context, entry?.origin === 'snapshot' ? null : objectRef, logActions)
   const open = (tab?: string) => () => navigate(addressOf.object(context, objectRef, tab))
   const button = useRef<HTMLButtonElement>(null)
   const showMenu = () => {
@@ -181,7 +181,7 @@ function ObjectButtons(
   return (
     <>
       <Button onPress={open()}>Open</Button>
-      {logs.filter(allows).map(({ id, label, run }) => (
+      {logActions.filter(allows).map(({ id, label, run }) => (
         <Button key={id} onPress={run}>
           {label}
         </Button>

@@ -100,7 +100,7 @@ export function MapPane({
             {toolbar}
             {map !== null && (
               <span className="hint-text no-wrap">
-                {map.complete ? pluralize(map.objects, 'object') : 'Loading…'}
+                {map.complete ? pluralize(map.objectCount, 'object') : 'Loading…'}
               </span>
             )}
           </>

@@ -23,22 +23,23 @@ const groupings = [
 ]
 
 /** The map of a namespace or of the whole cluster. */
-export function MapView({ context, namespace: requested, group }: MapViewProps): ReactNode {
+export function MapView({ context, namespace: urlNamespace, group }: MapViewProps): ReactNode {
   const entry = useContextEntry(context)
-  const namespace = requested ?? (entry?.origin === 'kubeconfig' ? entry.namespace : '')
+  const namespace = urlNamespace ?? (entry?.origin === 'kubeconfig' ? entry.namespace : '')
   const pane = useRef<GraphViewHandle>(null)
   const [state, setState] = useState({ ...initialFilter, group })
   // Reset the filters when the URL selects a different group.
   const filter = state.group === group ? state : { ...initialFilter, group }
   if (filter !== state) setState(filter)
-  const change = (patch: Partial<MapFilter>) => setState({ ...filter, ...patch })
+  const updateFilter = (patch: Partial<MapFilter>) => setState({ ...filter, ...patch })
   const getGroupUrl = ({ id, namespace: groupNamespace }: MapGroup) => {
-    if (filter.groupBy === 'application') return group === '' ? addressOf.map(context, requested, id) : null
+    if (filter.groupBy === 'application')
+      return group === '' ? addressOf.map(context, urlNamespace, id) : null
     return groupNamespace === '' || groupNamespace === namespace
       ? null
       : addressOf.map(context, groupNamespace)
   }
-  const showAll = () => navigate(addressOf.map(context, requested))
+  const showAll = () => navigate(addressOf.map(context, urlNamespace))
   const toolbar = (
     <>
       <NamespacePicker context={context} value={namespace} />
@@ -47,7 +48,7 @@ export function MapView({ context, namespace: requested, group }: MapViewProps):
           label="Group by"
           options={groupings}
           value={filter.groupBy}
-          onChange={id => change({ groupBy: id === 'namespace' ? id : 'application' })}
+          onChange={id => updateFilter({ groupBy: id === 'namespace' ? id : 'application' })}
         />
       ) : (
         <Button onPress={showAll}>
@@ -55,14 +56,17 @@ export function MapView({ context, namespace: requested, group }: MapViewProps):
           All applications
         </Button>
       )}
-      <Button isPressed={filter.problemsOnly} onPress={() => change({ problemsOnly: !filter.problemsOnly })}>
+      <Button
+        isPressed={filter.problemsOnly}
+        onPress={() => updateFilter({ problemsOnly: !filter.problemsOnly })}
+      >
         Problems only
       </Button>
       <span className={styles.find}>
         <FilterField
           label="Find in map"
           value={filter.find}
-          onChange={text => change({ find: text.slice(0, 256) })}
+          onChange={text => updateFilter({ find: text.slice(0, 256) })}
           onSubmit={() => pane.current?.focus()}
         />
       </span>
@@ -77,7 +81,7 @@ export function MapView({ context, namespace: requested, group }: MapViewProps):
       fileName={`map-${namespace || 'cluster'}`}
       getGroupUrl={getGroupUrl}
       toolbar={toolbar}
-      renderEmpty={map => <Empty map={map} filter={filter} onChange={change} />}
+      renderEmpty={map => <Empty map={map} filter={filter} onChange={updateFilter} />}
     />
   )
 }
@@ -126,9 +130,9 @@ function Empty({ map, filter, onChange }: EmptyProps): ReactNode {
       />
     )
   if (filter.problemsOnly) {
-    const isChecked = !isPartial && map.staleSince === null
-    const title = isChecked ? 'No problems found' : 'No problems in the objects that could be checked'
-    return <EmptyState tone={isChecked ? undefined : 'unknown'} title={title} actions={clear} />
+    const isComplete = !isPartial && map.staleSince === null
+    const title = isComplete ? 'No problems found' : 'No problems in the objects that could be checked'
+    return <EmptyState tone={isComplete ? undefined : 'unknown'} title={title} actions={clear} />
   }
   if (filter.group !== '')
     return (

@@ -59,10 +59,10 @@ const tabCommands = new Set(['summary', 'yaml', 'tree', 'admission', 'history', 
 /** Runs an object shortcut, as on a list row. Returns true if the command was handled. */
 export function runObjectCommand(context: ContextId, ref: ObjectRef, command: string): boolean {
   const entry = findContextEntry(context)
-  const stream = getStreamActions(context, ref, entry).find(({ action }) => action === command)
+  const streamAction = getStreamActions(context, ref, entry).find(({ action }) => action === command)
   if (tabCommands.has(command)) navigate(addressOf.object(context, ref, command))
   else if (command === 'edit') editObject(context, ref)
-  else if (stream !== undefined) stream.run()
+  else if (streamAction !== undefined) streamAction.run()
   else return false
   return true
 }

@@ -14,7 +14,7 @@ export interface MapItem {
 }
 
 /** Node IDs are unique only within their group. */
-export const itemId = (group: MapGroup, node = ''): string => `${group.id}\t${node}`
+export const itemId = (group: MapGroup, nodeId = ''): string => `${group.id}\t${nodeId}`
 
 /** All groups and nodes by their ID in the graph. */
 export function indexItems(map: ResourceMap | null): ReadonlyMap<string, MapItem> {
@@ -38,10 +38,10 @@ export function toGraph(
   return map.groups
     .filter(group => hasGroupHeaders || group.nodes.length > 0)
     .map(group => {
-      const failing = new Set(
+      const failingIds = new Set(
         group.nodes.filter(({ health }) => health.state === 'degraded').map(({ id }) => id),
       )
-      const toggledIds = group.nodes.flatMap(({ id, type, stack, card }) =>
+      const layoutKeyParts = group.nodes.flatMap(({ id, type, stack, card }) =>
         (type === 'stack' || card?.isExpanded) && toggled.has(id)
           ? [`-${id}`]
           : stack !== null && toggled.has(stack)
@@ -54,14 +54,14 @@ export function toGraph(
         isExpanded: group.isExpanded,
         // Changing this key triggers a new layout. It changes when the user expands or collapses a card (a
         // workload node) or a stack (a node for several similar objects).
-        layoutKey: [...new Set(toggledIds)].sort().join(),
+        layoutKey: [...new Set(layoutKeyParts)].sort().join(),
         nodes: group.nodes.map(node => toNode(group, node, map)),
         edges: getVisibleEdges(group).map(({ from, to, type, label }) => ({
           from: itemId(group, from),
           to: itemId(group, to),
           label,
           isDashed: type !== 'owns',
-          isFailing: type === 'blockedBy' || (failing.has(from) && failing.has(to)),
+          isFailing: type === 'blockedBy' || (failingIds.has(from) && failingIds.has(to)),
         })),
       }
     })
@@ -92,7 +92,7 @@ export function getGroupSource({ application }: MapGroup): string {
 
 function toHeader(group: MapGroup, map: ResourceMap, showNamespace: boolean): GraphHeader {
   const { title, namespace, count, omitted } = group
-  const objects = pluralize(count, 'object')
+  const countText = pluralize(count, 'object')
   return {
     title,
     caption: joinParts(
@@ -100,7 +100,7 @@ function toHeader(group: MapGroup, map: ResourceMap, showNamespace: boolean): Gr
       getGroupSource(group),
     ),
     status: toGraphStatus(group.state, map),
-    summary: omitted > 0 ? `${objects}, ${omitted.toLocaleString('en')} not shown` : objects,
+    summary: omitted > 0 ? `${countText}, ${omitted.toLocaleString('en')} not shown` : countText,
   }
 }
 
@@ -133,18 +133,18 @@ function getSecondaryStatus(
   return { ...toGraphStatus(cause.state, map), text: cause.title, label: 'problem' }
 }
 
-export function isExpandable({ isExpanded, folded }: WorkloadCard): boolean {
-  return isExpanded || folded > 0
+export function isExpandable({ isExpanded, hiddenCount }: WorkloadCard): boolean {
+  return isExpanded || hiddenCount > 0
 }
 
 /**
  * Formats a workload's Pods and Services. Zero counts are omitted, because they may only mean that the user
  * cannot list those objects.
  */
-function formatCardSummary({ pods, services }: WorkloadCard): string {
+function formatCardSummary({ podCount, services }: WorkloadCard): string {
   const [first, second] = services
   const service = second === undefined ? `Service ${first?.name}` : pluralize(services.length, 'Service')
-  return joinParts(pods === 0 ? '' : pluralize(pods, 'Pod'), first === undefined ? '' : service)
+  return joinParts(podCount === 0 ? '' : pluralize(podCount, 'Pod'), first === undefined ? '' : service)
 }
 
 const joinParts = (...parts: readonly string[]): string => parts.filter(Boolean).join(' · ')

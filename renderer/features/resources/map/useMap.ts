@@ -28,19 +28,19 @@ const defaultExpansion: ReadonlyMap<string, boolean> = new Map()
 export function useMap(context: ContextId, scope: MapScope, filter: MapFilter): MapState {
   const keyOf = ({ groupBy, find, problemsOnly, group }: MapFilter) =>
     JSON.stringify([scope, groupBy, find, problemsOnly, group])
-  const requestedKey = keyOf(filter)
-  const [state, setState] = useState({ key: requestedKey, expansion: defaultExpansion })
-  if (state.key !== requestedKey) setState({ key: requestedKey, expansion: defaultExpansion })
+  const nextKey = keyOf(filter)
+  const [state, setState] = useState({ key: nextKey, expansion: defaultExpansion })
+  if (state.key !== nextKey) setState({ key: nextKey, expansion: defaultExpansion })
   const { expansion } = state
   const idsOf = (isExpanded: boolean) =>
     [...expansion.keys()].filter(id => expansion.get(id) === isExpanded).slice(-maxIds)
-  const requested = { ...filter, expanded: idsOf(true), collapsed: idsOf(false) }
+  const nextOptions = { ...filter, expanded: idsOf(true), collapsed: idsOf(false) }
   const {
     value: map,
     error,
     params,
-  } = useStream('graph.map', { context, scope, options: requested }, { updateWith: 'options' })
-  const options = params?.options ?? requested
+  } = useStream('graph.map', { context, scope, options: nextOptions }, { updateWith: 'options' })
+  const options = params?.options ?? nextOptions
   const key = keyOf(options)
   const setExpanded = (id: string, isExpanded: boolean) =>
     setState(previous => ({

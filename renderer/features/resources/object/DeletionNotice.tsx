@@ -28,7 +28,7 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
   const { context, ref } = useSubject()
   const { value, error, refetch } = useCall('operations.stuck', { context, ref })
   useOnChange(object.metadata.resourceVersion, refetch)
-  const reasons = value === null ? [] : getBlockers(value)
+  const blockers = value === null ? [] : getBlockers(value)
   const finalizers = finalizersOf(object)
   return (
     <>
@@ -50,13 +50,13 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
         )}
         {error === null && value === null && ' Checking what blocks the deletion…'}
         {value !== null &&
-          (reasons.length === 0
+          (blockers.length === 0
             ? ' Nothing was found that blocks the deletion.'
             : ' Deletion is blocked by:')}
       </Banner>
-      {reasons.length > 0 && (
+      {blockers.length > 0 && (
         <ScrollRegion className={styles.reasons} aria-label="Deletion blockers">
-          <Consequences consequences={reasons} getUrl={other => addressOf.object(context, other)} />
+          <Consequences consequences={blockers} getUrl={other => addressOf.object(context, other)} />
         </ScrollRegion>
       )}
     </>

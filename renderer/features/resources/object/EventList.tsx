@@ -18,13 +18,15 @@ export function EventList({ limit }: { readonly limit: number }) {
     return isSlow ? <p className="help-text">Loading events…</p> : null
   }
   const { events, omitted } = value
-  const hidden = events.length - limit + omitted
+  const olderCount = events.length - limit + omitted
   if (events.length === 0) return <NoEvents events={value} />
   return (
     <>
       <EventsNote events={value} />
       <EntryTable entries={events.slice(0, limit).map(toEventEntry)} caption="Events, newest first" />
-      {hidden > 0 && <p className="help-text">{`${hidden.toLocaleString()} older events are not shown.`}</p>}
+      {olderCount > 0 && (
+        <p className="help-text">{`${olderCount.toLocaleString()} older events are not shown.`}</p>
+      )}
     </>
   )
 }

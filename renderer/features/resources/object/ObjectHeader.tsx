@@ -26,7 +26,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
   const { context, ref, object } = useSubject()
   const entry = useContextEntry(context)
   const health = healthOf(object)
-  const created = Date.parse(String(object.metadata.creationTimestamp))
+  const createdAt = Date.parse(String(object.metadata.creationTimestamp))
   return (
     <header className="page-header" data-context-color={entry?.color ?? 0}>
       <p className={styles.breadcrumbs}>
@@ -53,10 +53,10 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
         {healthLabel(health) !== '' && (
           <Chip tone={healthTone(health.state) ?? undefined}>{healthLabel(health)}</Chip>
         )}
-        <PhaseChip phase={state.status} />
-        {!Number.isNaN(created) && (
+        <PhaseChip status={state.status} />
+        {!Number.isNaN(createdAt) && (
           <span className="hint-text">
-            <Age since={created} /> old
+            <Age since={createdAt} /> old
           </span>
         )}
         <span className="spacer" />
@@ -101,11 +101,11 @@ function ApplicationLink() {
   )
 }
 
-function PhaseChip({ phase }: { readonly phase: ObjectPhase }) {
-  if (phase.phase === 'live') return phase.isPolling ? <Chip tone="warning">polling</Chip> : null
-  if (phase.phase === 'loading') return <Chip>loading…</Chip>
-  if (phase.phase === 'deleted') return <Chip tone="bad">deleted</Chip>
-  if (phase.phase === 'stale') return <Chip tone="warning">not live</Chip>
+function PhaseChip({ status }: { readonly status: ObjectPhase }) {
+  if (status.phase === 'live') return status.isPolling ? <Chip tone="warning">polling</Chip> : null
+  if (status.phase === 'loading') return <Chip>loading…</Chip>
+  if (status.phase === 'deleted') return <Chip tone="bad">deleted</Chip>
+  if (status.phase === 'stale') return <Chip tone="warning">not live</Chip>
   return <Chip tone="bad">failed to load</Chip>
 }
 
@@ -114,7 +114,7 @@ function StreamActions({ actions }: { readonly actions: readonly StreamAction[] 
   // The page already has a Logs tab, so this entry opens the logs in the dock, where they stay open.
   const logs = actions.find(({ id }) => id === 'logs')
   const [first, ...others] = actions.filter(({ id }) => id !== 'logs')
-  const menu = [
+  const menuEntries = [
     ...(logs === undefined ? [] : [{ id: 'logs', label: 'Logs in dock', run: logs.run }]),
     ...others,
   ]
@@ -125,7 +125,7 @@ function StreamActions({ actions }: { readonly actions: readonly StreamAction[] 
           {first.label}
         </Button>
       )}
-      {menu.length > 0 && (
+      {menuEntries.length > 0 && (
         <Menu
           label="Containers"
           trigger={
@@ -133,7 +133,7 @@ function StreamActions({ actions }: { readonly actions: readonly StreamAction[] 
               <Icon name={first === undefined ? 'lines' : 'terminal'} />
             </DropdownButton>
           }
-          entries={menu}
+          entries={menuEntries}
         />
       )}
     </>
@@ -185,8 +185,8 @@ function CopyMenu() {
   const { context, ref, object } = useSubject()
   const apiVersion = String(object.apiVersion)
   const group = apiVersion.includes('/') ? `.${apiVersion.split('/')[0]}` : ''
-  const scope = ref.namespace === '' ? '' : ` -n ${ref.namespace}`
-  const command = `kubectl get ${ref.resource.resource}${group} ${ref.name}${scope} -o yaml`
+  const namespaceFlag = ref.namespace === '' ? '' : ` -n ${ref.namespace}`
+  const command = `kubectl get ${ref.resource.resource}${group} ${ref.name}${namespaceFlag} -o yaml`
   return (
     <Menu
       label="Copy"

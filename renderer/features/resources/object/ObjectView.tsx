@@ -45,13 +45,15 @@ export function ObjectView({ context, objectRef, tab: tabName, violation }: Obje
   const object = value?.object ?? null
   const inapplicable = object === null ? new Set<never>() : getInapplicableActions(object)
   const operations = getOperationActions(context, [objectRef], kind, entry, inapplicable)
-  const edit = {
-    title: `Edit ${objectRef.name}`, aliases: ['edit', 'yaml'], action: 'edit' as const,
+  const editAction = {
+    title: `Edit ${objectRef.name}`,
+    aliases: ['edit', 'yaml'],
+    action: 'edit' as const,
     run: () => editObject(context, objectRef),
   }
-  useObjectShortcuts(objectRef.resource, selectTab, [edit, ...actions, ...operations])
+  useObjectShortcuts(objectRef.resource, selectTab, [editAction, ...actions, ...operations])
   usePaletteActions(() => [
-    edit,
+    editAction,
     ...filterAvailableActions(actions, entry),
     ...operations.map(operation => ({ ...operation, title: `${operation.label} ${objectRef.name}` })),
   ])

@@ -53,11 +53,11 @@ test.each<[string, unknown, unknown]>([
   ['labelSelector', {}, { matchLabels: { app: 'db' } }],
   ['name', '*e*', 'db'],
   ['source', 'Original', 'Generated'],
-])('matches on spec.match.%s', (key, matching, other) => {
+])('matches on spec.match.%s', (key, matching, nonMatching) => {
   expect(evaluate([template(), constraint({ match: { [key]: matching } })])).toMatchObject([
     { outcome: 'fail' },
   ])
-  expect(evaluate([template(), constraint({ match: { [key]: other } })])).toMatchObject([
+  expect(evaluate([template(), constraint({ match: { [key]: nonMatching } })])).toMatchObject([
     { outcome: 'notMatched', field: `spec.match.${key}`, source: { kind: 'NeedsLabel' } },
   ])
 })
@@ -173,7 +173,10 @@ test('does not report an expanded workload as unmatched', () => {
 })
 
 test('reads constraints as bindings, with readiness and generated names', () => {
-  const broken = { ...template(), status: { created: true, byPod: [{ errors: [{ message: 'compile error' }] }] } }
+  const broken = {
+    ...template(),
+    status: { created: true, byPod: [{ errors: [{ message: 'compile error' }] }] },
+  }
   expect(readEngines(createEngineTestCluster([broken, constraint()])).policies).toMatchObject([
     {
       readiness: { state: 'notReady', errors: ['compile error'] },

@@ -9,7 +9,7 @@ import {
   listOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { allOf, always, labelsOf, type Matcher, type Mismatch, noMatch } from '../matcher.ts'
+import { allOf, labelsOf, type Matcher, type Mismatch, matchAll, noMatch } from '../matcher.ts'
 import type {
   EnforcementPoint,
   EngineAction,
@@ -143,8 +143,8 @@ function createConstraintCheck(constraint: EngineResource, code: TemplateCode): 
       const mismatch = matchNewOrOldObject(matcher, context)
       const outcome =
         mismatch === null ? code.run(object, context) : { ...mismatchToOutcome(mismatch), source }
-      const expanded = outcome.outcome === 'fail' ? null : checkExpansions(match, context)
-      return [{ ...(expanded ?? outcome), actions }]
+      const expansionOutcome = outcome.outcome === 'fail' ? null : checkExpansions(match, context)
+      return [{ ...(expansionOutcome ?? outcome), actions }]
     },
   }
 }
@@ -216,7 +216,7 @@ const toMutatorPolicy = memoizeByObject((mutator: EngineResource): EnginePolicy 
     expressions: [],
     autogen: [],
   } as const
-  const matched = notEvaluated(
+  const matchedOutcome = notEvaluated(
     `The mutator matches and may change ${textAt(spec, 'location')}.`,
     'spec.location',
   )
@@ -229,7 +229,7 @@ const toMutatorPolicy = memoizeByObject((mutator: EngineResource): EnginePolicy 
     webhook: { phase: 'mutating', path: '/v1/mutate' },
     evaluate: ({ subject }) => {
       const mismatch = matcher(subject)
-      return [mismatch === null ? matched : mismatchToOutcome(mismatch)]
+      return [mismatch === null ? matchedOutcome : mismatchToOutcome(mismatch)]
     },
   }
   return {
@@ -276,7 +276,7 @@ export const gatekeeper: PolicyEngine = {
     const inGroup = (group: string): readonly EngineResource[] =>
       objects.filter(({ ref }) => ref.resource.group === group)
     const constraints = Map.groupBy(inGroup(constraintGroup), ({ kind }) => kind)
-    const config = once(() => readConfig(source))
+    const getConfig = once(() => readConfig(source))
     const kindOf = ({ object }: EngineResource): string =>
       textAt(object, 'spec', 'crd', 'spec', 'names', 'kind')
     const definedKinds = new Set(inGroup(templateGroup).map(kindOf))
@@ -288,15 +288,15 @@ export const gatekeeper: PolicyEngine = {
           toTemplatePolicy(template, constraints.get(kindOf(template)) ?? []),
         ),
       ],
-      incomplete: [...constraints].flatMap(([kind, orphans]) =>
+      placeholders: [...constraints].flatMap(([kind, orphans]) =>
         definedKinds.has(kind) ? [] : createPlaceholderPolicy(kind, orphans),
       ),
       exceptions: [],
       filter: (check, point) =>
         point === 'test'
-          ? always
-          : createConfigFilter(config(), point === 'audit' ? 'audit' : getProcessName(check)),
-      exemptions: check => getConfigExemptions(config(), getProcessName(check)),
+          ? matchAll
+          : createConfigFilter(getConfig(), point === 'audit' ? 'audit' : getProcessName(check)),
+      exemptions: check => getConfigExemptions(getConfig(), getProcessName(check)),
       expansions: inGroup(expansionGroup).map(({ object }) => object),
       inventory: once(() => readInventory(source, isOffline)),
     }

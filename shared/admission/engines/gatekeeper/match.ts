@@ -15,9 +15,9 @@ import {
 } from '#shared/kube/index.ts'
 import {
   allOf,
-  always,
   labelsOf,
   type Matcher,
+  matchAll,
   matchObject,
   noMatch,
   notListed,
@@ -27,9 +27,9 @@ import { toNameConditions, toSelectorConditions } from '../outcomes.ts'
 
 /** Gatekeeper allows `*` only at the start and the end of a name. */
 export function matchesGlob(pattern: string, name: string): boolean {
-  const core = pattern.replace(/^\*/, '').replace(/\*$/, '')
-  if (pattern.startsWith('*')) return pattern.endsWith('*') ? name.includes(core) : name.endsWith(core)
-  return pattern.endsWith('*') ? name.startsWith(core) : name === pattern
+  const literal = pattern.replace(/^\*/, '').replace(/\*$/, '')
+  if (pattern.startsWith('*')) return pattern.endsWith('*') ? name.includes(literal) : name.endsWith(literal)
+  return pattern.endsWith('*') ? name.startsWith(literal) : name === pattern
 }
 
 const orWildcard = (value: unknown): readonly string[] =>
@@ -50,10 +50,13 @@ export function matchesKinds(
 
 /** `applyTo` of mutators and ExpansionTemplates has no wildcards. */
 export function appliesTo(entries: unknown, { group, version, kind }: GroupVersionKind): boolean {
-  const has = (entry: unknown, key: string, value: string): boolean =>
+  const listIncludes = (entry: unknown, key: string, value: string): boolean =>
     stringsOf(at(entry, key)).includes(value)
   return listOf(entries).some(
-    entry => has(entry, 'groups', group) && has(entry, 'versions', version) && has(entry, 'kinds', kind),
+    entry =>
+      listIncludes(entry, 'groups', group) &&
+      listIncludes(entry, 'versions', version) &&
+      listIncludes(entry, 'kinds', kind),
   )
 }
 
@@ -97,12 +100,12 @@ export function readMatch(match: Fields): Matcher {
     },
     createNamespaceMatcher(match),
     selector.requirements.length === 0
-      ? always
+      ? matchAll
       : matchObject('spec.match.labelSelector', object =>
           testSelector('spec.match.labelSelector', selector, labelsOf(object), 'the object'),
         ),
     name === ''
-      ? always
+      ? matchAll
       : matchObject('spec.match.name', object => {
           const objectName = textAt(object, 'metadata', 'name')
           const isGenerated =
@@ -113,7 +116,7 @@ export function readMatch(match: Fields): Matcher {
         }),
     match.source === 'Generated'
       ? () => noMatch('spec.match.source', 'spec.match.source selects only generated objects.')
-      : always,
+      : matchAll,
   ])
 }
 

@@ -42,17 +42,18 @@ export function readCode(template: KubeObject): TemplateCode {
   const source = fieldsOf(index < 0 ? target : at(code[index], 'source'))
   const { rule, run } = celIndex >= 0 ? readCelCode(source, field) : readRegoCode(source, field)
   const schema = at(template, 'spec', 'crd', 'spec', 'validation', 'openAPIV3Schema')
-  const defaulted = new WeakMap<KubeObject, KubeObject>()
+  const defaultedConstraints = new WeakMap<KubeObject, KubeObject>()
   return {
     rule,
     run: (constraint, context) => {
-      const defaultedConstraint = defaulted.get(constraint) ?? withDefaultParameters(constraint, schema)
-      defaulted.set(constraint, defaultedConstraint)
-      const isBare = context.isBareObject === true || context.point === 'audit'
+      const defaultedConstraint =
+        defaultedConstraints.get(constraint) ?? withDefaultParameters(constraint, schema)
+      defaultedConstraints.set(constraint, defaultedConstraint)
+      const hasNoOperation = context.isBareObject === true || context.point === 'audit'
       const operation = '' as TraceRequest['operation']
       return run(
         defaultedConstraint,
-        isBare ? { ...context, request: { ...context.request, operation } } : context,
+        hasNoOperation ? { ...context, request: { ...context.request, operation } } : context,
       )
     },
   }
@@ -63,7 +64,7 @@ function withDefaults(value: unknown, schema: unknown): unknown {
   if (!isMapping(value)) return value
   const properties = Object.entries(fieldsOf(at(schema, 'properties')))
     .map(([name, property]) => [name, withDefaults(at(value, name) ?? at(property, 'default'), property)])
-    .filter(([, filled]) => filled !== undefined)
+    .filter(([, propertyValue]) => propertyValue !== undefined)
   return { ...value, ...Object.fromEntries(properties) }
 }
 
@@ -90,7 +91,7 @@ const createRule = (
 function readCelCode(source: Fields, field: string): TemplateCode {
   // Gatekeeper's schema spells this key in the singular.
   const conditionsKey = 'matchCondition'
-  const program = once(() =>
+  const getProgram = once(() =>
     compileAsNative({
       paramKind: {},
       failurePolicy: source.failurePolicy ?? 'Fail',
@@ -107,7 +108,7 @@ function readCelCode(source: Fields, field: string): TemplateCode {
       ...readExpressions('variable', `${field}.variables`, source.variables),
       ...readExpressions('validation', `${field}.validations`, source.validations),
     ]),
-    run: (constraint, context) => evaluateAsNative(program(), objectOf(constraint), mapField, context),
+    run: (constraint, context) => evaluateAsNative(getProgram(), objectOf(constraint), mapField, context),
   }
 }
 

@@ -58,13 +58,13 @@ function preventsAutogen(rule: unknown): boolean {
 
 /** The controllers that a legacy rule is extended to. One unsuitable rule turns autogen off for the whole policy. */
 export function getLegacyAutogenTargets(policy: KubeObject, rule: Fields): readonly Controller[] {
-  const excluded = kindsOf(rule.exclude)
-  if (!hasPod(kindsOf(rule.match)) || (excluded.length > 0 && !hasPod(excluded))) return []
+  const excludedKinds = kindsOf(rule.exclude)
+  if (!hasPod(kindsOf(rule.match)) || (excludedKinds.length > 0 && !hasPod(excludedKinds))) return []
   if (textAt(rule, 'name').startsWith('autogen-') || listAt(policy, 'spec', 'rules').some(preventsAutogen))
     return []
-  const configured = at(policy, 'metadata', 'annotations', 'pod-policies.kyverno.io/autogen-controllers')
-  if (typeof configured !== 'string' || configured === 'all') return legacyControllers
-  return legacyControllers.filter(({ kind }) => configured.split(',').includes(kind))
+  const controllerNames = at(policy, 'metadata', 'annotations', 'pod-policies.kyverno.io/autogen-controllers')
+  if (typeof controllerNames !== 'string' || controllerNames === 'all') return legacyControllers
+  return legacyControllers.filter(({ kind }) => controllerNames.split(',').includes(kind))
 }
 
 export function rewriteLegacyRule(rule: Fields, target: Controller): Fields {
@@ -103,9 +103,9 @@ export function getCelAutogenTargets(spec: Fields): readonly Controller[] {
     !isOnly('resources', 'pods')
   )
     return []
-  const configured = at(spec, 'autogen', 'podControllers', 'controllers')
-  if (!Array.isArray(configured)) return controllers
-  return stringsOf(configured).map(name => {
+  const controllerNames = at(spec, 'autogen', 'podControllers', 'controllers')
+  if (!Array.isArray(controllerNames)) return controllers
+  return stringsOf(controllerNames).map(name => {
     const [resource = '', , ...group] = name.split('.')
     return (
       controllers.find(item => item.resource === name) ?? {

@@ -26,16 +26,16 @@ import { createOwnNamespaceMatcher, getOwnNamespaceConditions } from './spec.ts'
 
 interface KindTraits {
   readonly type: EngineRule['type']
-  readonly path: string
+  readonly webhookPath: string
   readonly action?: EngineAction
 }
 
 export const celKinds: ReadonlyMap<string, KindTraits> = new Map<string, KindTraits>([
-  ['ValidatingPolicy', { type: 'validate', path: 'vpol' }],
-  ['MutatingPolicy', { type: 'mutate', path: 'mpol', action: 'Mutate' }],
-  ['GeneratingPolicy', { type: 'generate', path: 'gpol', action: 'Generate' }],
-  ['ImageValidatingPolicy', { type: 'verifyImages', path: 'ivpol/validate' }],
-  ['DeletingPolicy', { type: 'delete', path: '', action: 'Delete' }],
+  ['ValidatingPolicy', { type: 'validate', webhookPath: 'vpol' }],
+  ['MutatingPolicy', { type: 'mutate', webhookPath: 'mpol', action: 'Mutate' }],
+  ['GeneratingPolicy', { type: 'generate', webhookPath: 'gpol', action: 'Generate' }],
+  ['ImageValidatingPolicy', { type: 'verifyImages', webhookPath: 'ivpol/validate' }],
+  ['DeletingPolicy', { type: 'delete', webhookPath: '', action: 'Delete' }],
 ])
 
 export const getBaseKind = (kind: string): string => kind.replace(/^Namespaced/, '')
@@ -69,7 +69,7 @@ function readRule(
 export function readCelChecks(policy: EngineResource): readonly EngineCheck[] {
   const traits = celKinds.get(getBaseKind(policy.kind))
   if (traits === undefined) return []
-  const { type, path, action } = traits
+  const { type, webhookPath, action } = traits
   const spec = fieldsOf(policy.object.spec)
   const parsed = readPolicy({ ...policy.object, kind: '' })
   const controllers = type === 'generate' || type === 'delete' ? [] : getCelAutogenTargets(spec)
@@ -87,7 +87,7 @@ export function readCelChecks(policy: EngineResource): readonly EngineCheck[] {
   }
   const isNamespaced = policy.kind !== getBaseKind(policy.kind)
   const runsAtAdmission =
-    path !== '' &&
+    webhookPath !== '' &&
     at(spec, 'evaluation', 'admission', 'enabled') !== false &&
     at(spec, 'evaluation', 'mode') !== 'JSON'
   const validationActions = stringsOf(spec.validationActions).filter(
@@ -109,7 +109,7 @@ export function readCelChecks(policy: EngineResource): readonly EngineCheck[] {
       webhook: runsAtAdmission
         ? {
             phase: type === 'mutate' ? 'mutating' : 'validating',
-            path: `/${isNamespaced ? 'n' : ''}${path}/${policy.ref.name}`,
+            path: `/${isNamespaced ? 'n' : ''}${webhookPath}/${policy.ref.name}`,
           }
         : null,
       evaluate: context => {
@@ -160,8 +160,8 @@ function createRunner(
         ),
       )
   const rewrite = type === 'validate' ? rewriteValidatingSpec : rewriteMutatingSpec
-  const original = once(() => compileProgram(spec, type))
-  const generated = new Map(
+  const getProgram = once(() => compileProgram(spec, type))
+  const autogenPrograms = new Map(
     controllers.map(item => [item, once(() => compileProgram(rewrite(spec, item), type))]),
   )
   return context =>
@@ -172,7 +172,7 @@ function createRunner(
       if (isSet(spec, 'targetMatchConstraints'))
         return notEvaluated('The policy mutates other objects.', 'spec.targetMatchConstraints')
       const outcome = runProgram(
-        ((controller && generated.get(controller)) ?? original)(),
+        ((controller && autogenPrograms.get(controller)) ?? getProgram)(),
         context,
         allowances,
       )

@@ -11,7 +11,14 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { always, type Matcher, type MatchSubject, type Mismatch, noMatch, unknown } from '../matcher.ts'
+import {
+  type Matcher,
+  type MatchSubject,
+  type Mismatch,
+  matchAll,
+  noMatch,
+  unknownMatch,
+} from '../matcher.ts'
 import type { EngineObjects } from '../model.ts'
 import { memoizeByObject, toNameConditions } from '../outcomes.ts'
 import { matchesKind, parseKind } from './match.ts'
@@ -55,8 +62,9 @@ export function readExceptionFlags(
       : (args[index]?.split('=')[1] ?? (name.startsWith('enable') ? 'true' : args[index + 1]))
   }
   const isEnabled = /^(true|t|1)$/i.test(getFlag('enablePolicyException') ?? '')
-  const allowed = getFlag('exceptionNamespace') || '*'
-  return exceptionNamespace => isEnabled && (allowed === '*' || allowed === exceptionNamespace)
+  const allowedNamespace = getFlag('exceptionNamespace') || '*'
+  return exceptionNamespace =>
+    isEnabled && (allowedNamespace === '*' || allowedNamespace === exceptionNamespace)
 }
 
 export interface KyvernoConfig {
@@ -67,7 +75,7 @@ export interface KyvernoConfig {
 export function readConfig(source: EngineObjects, namespace: string): KyvernoConfig {
   const lookup = findObject(source, { group: '', version: 'v1', kind: 'ConfigMap' }, namespace, 'kyverno')
   if (lookup.state === 'found') return parseConfig(lookup)
-  if (lookup.state === 'absent') return { filter: always, exemptions: [] }
+  if (lookup.state === 'absent') return { filter: matchAll, exemptions: [] }
   const reason = `Kyverno’s ConfigMap ${namespace}/kyverno is not loaded, so its resource filters are unknown.`
   return { filter: () => ({ type: 'unknown', field: 'data.resourceFilters', reason }), exemptions: null }
 }
@@ -86,7 +94,7 @@ const parseConfig = memoizeByObject(({ object }: { readonly object: KubeObject }
   )
   // Cached because every rule tests the same subject.
   const cache = new WeakMap<MatchSubject, Mismatch | null>()
-  const test: Matcher = subject => {
+  const findExclusion: Matcher = subject => {
     const { request, namespace, isNamespace } = subject
     const filter = filters.find(item => {
       if (!matchesName(item.namespace, namespace)) return false
@@ -95,33 +103,36 @@ const parseConfig = memoizeByObject(({ object }: { readonly object: KubeObject }
     if (filter === undefined) return checkUserExclusions(object, subject)
     return noMatch('data.resourceFilters', `Kyverno’s resource filter ${filter.text} excludes the request.`)
   }
-  const cached: Matcher = subject => {
-    if (!cache.has(subject)) cache.set(subject, test(subject))
+  const cachedFilter: Matcher = subject => {
+    if (!cache.has(subject)) cache.set(subject, findExclusion(subject))
     const mismatch = cache.get(subject)
     return mismatch ? { ...mismatch, source } : null
   }
-  const names = filters
+  const excludedNamespaces = filters
     .filter(({ kind, name }) => kind.group === '*' && kind.kind === '*' && name === '*')
     .map(item => item.namespace)
-  return { filter: cached, exemptions: toNameConditions('Kyverno’s resourceFilters', names, true) }
+  return {
+    filter: cachedFilter,
+    exemptions: toNameConditions('Kyverno’s resourceFilters', excludedNamespaces, true),
+  }
 })
 
 /** Checks the user exclusion lists. An entry that starts with `!` overrides any exclusion. */
 function checkUserExclusions(config: KubeObject, { request, roles }: MatchSubject): Mismatch | null {
-  const lists = {
+  const valueGetters = {
     excludeUsernames: () => [request.user.username],
     excludeGroups: () => request.user.groups,
     excludeRoles: () => roles()?.roles,
     excludeClusterRoles: () => roles()?.clusterRoles,
   }
   let mismatch: Mismatch | null = null
-  for (const [key, read] of Object.entries(lists))
+  for (const [key, getValues] of Object.entries(valueGetters))
     for (const entry of textAt(config, 'data', key)
       .split(',')
       .map(item => item.trim())
       .filter(Boolean)) {
-      const values = read()
-      if (values === undefined) return unknown(`data.${key}`, 'RoleBindings that could not be read')
+      const values = getValues()
+      if (values === undefined) return unknownMatch(`data.${key}`, 'RoleBindings that could not be read')
       if (!values.some(value => matchesName(entry.replace(/^!\s*/, ''), value))) continue
       if (entry.startsWith('!')) return null
       mismatch ??= noMatch(

@@ -20,8 +20,11 @@ import {
   readEngines,
 } from '../engine.ts'
 
-const hasTeam = { expression: "'team' in object.metadata.?labels.orValue({})", message: 'Add a team label.' }
-const pods = { resources: { kinds: ['Pod'] } }
+const teamValidation = {
+  expression: "'team' in object.metadata.?labels.orValue({})",
+  message: 'Add a team label.',
+}
+const podFilter = { resources: { kinds: ['Pod'] } }
 const podRule = { apiGroups: [''], apiVersions: ['v1'], resources: ['pods'], operations: ['CREATE'] }
 
 const legacyPolicy = (rule: object = {}, spec: object = {}, metadata: object = {}): KubeObject =>
@@ -33,7 +36,12 @@ const legacyPolicy = (rule: object = {}, spec: object = {}, metadata: object = {
       spec: {
         validationFailureAction: 'Enforce',
         rules: [
-          { name: 'check', match: { any: [pods] }, validate: { cel: { expressions: [hasTeam] } }, ...rule },
+          {
+            name: 'check',
+            match: { any: [podFilter] },
+            validate: { cel: { expressions: [teamValidation] } },
+            ...rule,
+          },
         ],
         ...spec,
       },
@@ -46,7 +54,7 @@ const celPolicy = (spec: object = {}, kind = 'ValidatingPolicy', metadata: objec
     'policies.kyverno.io/v1',
     kind,
     'team',
-    { spec: { matchConstraints: { resourceRules: [podRule] }, validations: [hasTeam], ...spec } },
+    { spec: { matchConstraints: { resourceRules: [podRule] }, validations: [teamValidation], ...spec } },
     metadata,
   )
 
@@ -83,12 +91,12 @@ describe('legacy matching', () => {
       { matchExpressions: [{ key: 'app', operator: 'DoesNotExist' }] },
     ],
     ['namespaceSelector', { matchLabels: { env: 'prod' } }, { matchLabels: { env: 'dev' } }],
-  ])('supports %s in match and exclude', (key, matching, other) => {
+  ])('supports %s in match and exclude', (key, matching, nonMatching) => {
     const block = (value: unknown) => ({ any: [{ resources: { kinds: ['Pod'], [key]: value } }] })
     expect(
-      evaluate([legacyPolicy({ match: block(matching), exclude: block(other) })], labeled),
+      evaluate([legacyPolicy({ match: block(matching), exclude: block(nonMatching) })], labeled),
     ).toMatchObject([{ outcome: 'fail' }])
-    expect(evaluate([legacyPolicy({ match: block(other) })], labeled)).toMatchObject([
+    expect(evaluate([legacyPolicy({ match: block(nonMatching) })], labeled)).toMatchObject([
       { outcome: 'notMatched', field: `spec.rules[0].match.any[0].resources.${key}` },
     ])
     expect(evaluate([legacyPolicy({ exclude: block(matching) })], labeled)).toMatchObject([
@@ -97,7 +105,7 @@ describe('legacy matching', () => {
   })
 
   test('requires every filter in `all` to match', () => {
-    const all = [pods, { resources: { namespaces: ['lab'] } }]
+    const all = [podFilter, { resources: { namespaces: ['lab'] } }]
     expect(evaluate([legacyPolicy({ match: { all } })])).toMatchObject([
       { field: 'spec.rules[0].match.all[1].resources.namespaces' },
     ])
@@ -168,7 +176,11 @@ describe('legacy matching', () => {
 
 describe('CEL policies', () => {
   test('stops at the first failed validation and shows its values', () => {
-    const validations = [{ expression: 'true' }, { expression: 'size(object.spec.containers) > 1' }, hasTeam]
+    const validations = [
+      { expression: 'true' },
+      { expression: 'size(object.spec.containers) > 1' },
+      teamValidation,
+    ]
     const [result] = evaluate([celPolicy({ validations })])
     expect(result).toMatchObject({
       outcome: 'fail',
@@ -209,7 +221,7 @@ describe('CEL policies', () => {
   })
 
   test('keeps metadata.namespace in autogen', () => {
-    const validations = [hasTeam, { expression: "object.metadata.namespace == 'shop'" }]
+    const validations = [teamValidation, { expression: "object.metadata.namespace == 'shop'" }]
     const request = createRequest(deployment({ team: 'a' }))
     expect(evaluate([celPolicy({ validations })], request)).toMatchObject([{ outcome: 'pass' }])
     expect(
@@ -247,7 +259,7 @@ describe('CEL policies', () => {
 })
 
 describe('exceptions', () => {
-  const enabled = controller('--enablePolicyException=true')
+  const controllerWithExceptions = controller('--enablePolicyException=true')
   const exception = (spec: object = {}): KubeObject =>
     createObject(
       'policies.kyverno.io/v1',
@@ -258,17 +270,17 @@ describe('exceptions', () => {
     )
 
   test.each<[string, readonly KubeObject[], string]>([
-    ['applies', [exception(), enabled], 'skip'],
+    ['applies', [exception(), controllerWithExceptions], 'skip'],
     ['is disabled', [exception(), controller()], 'fail'],
     [
       'is in the wrong namespace',
       [exception(), controller('--enablePolicyException', '--exceptionNamespace=ops')],
       'fail',
     ],
-    ['has expired', [exception({ expiresAt: '1969-01-01T00:00:00Z' }), enabled], 'fail'],
+    ['has expired', [exception({ expiresAt: '1969-01-01T00:00:00Z' }), controllerWithExceptions], 'fail'],
     [
       'does not match',
-      [exception({ matchConditions: [{ name: 'a', expression: 'false' }] }), enabled],
+      [exception({ matchConditions: [{ name: 'a', expression: 'false' }] }), controllerWithExceptions],
       'fail',
     ],
     ['may be disabled', [exception()], 'notEvaluated'],
@@ -283,7 +295,7 @@ describe('exceptions', () => {
     }
     const objects = [
       legacyPolicy(),
-      enabled,
+      controllerWithExceptions,
       createObject('kyverno.io/v2', 'PolicyException', 'web', { spec }, { namespace: 'shop' }),
     ]
     expect(evaluate(objects)).toMatchObject([{ outcome: 'skip', source: { kind: 'PolicyException' } }])

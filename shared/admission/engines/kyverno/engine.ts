@@ -1,7 +1,7 @@
 import { once } from '#shared/async/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
-import { always } from '../matcher.ts'
+import { matchAll } from '../matcher.ts'
 import type { EnginePolicy, EngineResource, EngineResult, PolicyEngine, Readiness } from '../model.ts'
 import { memoizeByObject } from '../outcomes.ts'
 import { celKinds, getBaseKind, readCelChecks } from './celPolicy.ts'
@@ -100,12 +100,12 @@ export const kyverno: PolicyEngine = {
     /^kyverno-resource-(validating|mutating)-webhook-cfg/.test(configuration),
   respond,
   read: (objects, source, isOffline) => {
-    const namespace = once(() => findKyvernoNamespace(source))
-    const isEnabled = once(() => readExceptionFlags(source, namespace()))
-    const config = once(() => readConfig(source, namespace()))
+    const getNamespace = once(() => findKyvernoNamespace(source))
+    const getExceptionCheck = once(() => readExceptionFlags(source, getNamespace()))
+    const getConfig = once(() => readConfig(source, getNamespace()))
     const exceptions = objects
       .filter(({ kind }) => kind === 'PolicyException')
-      .map(resource => readException(resource, isOffline || isEnabled()(resource.ref.namespace)))
+      .map(resource => readException(resource, isOffline || getExceptionCheck()(resource.ref.namespace)))
     const policies = objects
       .filter(({ kind }) => kind !== 'PolicyException')
       .map(resource => {
@@ -118,8 +118,8 @@ export const kyverno: PolicyEngine = {
       policies,
       exceptions,
       // Background scans ignore the resource filters by default.
-      filter: (_check, point) => (point === 'admission' ? config().filter : always),
-      exemptions: () => config().exemptions,
+      filter: (_check, point) => (point === 'admission' ? getConfig().filter : matchAll),
+      exemptions: () => getConfig().exemptions,
       expansions: [],
       inventory: () => ({ json: '{}', hasSecrets: false }),
     }

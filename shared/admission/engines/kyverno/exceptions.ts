@@ -67,10 +67,10 @@ export function withExceptions(
 ): Outcome {
   const allowedImages: string[] = []
   const allowedValues: string[] = []
-  let undecided: EngineException | undefined
+  let uncertainException: EngineException | undefined
   for (const exception of context.policy.exceptions) {
     const result = applies(exception, ruleName, context)
-    if (result === null) undecided ??= exception
+    if (result === null) uncertainException ??= exception
     if (result !== true) continue
     const { kind, ref, object } = exception
     const spec = fieldsOf(object.spec)
@@ -87,8 +87,8 @@ export function withExceptions(
   }
   const outcome = run({ allowedImages, allowedValues })
   const hasEffect = outcome.outcome === 'fail' || outcome.outcome === 'error' || outcome.object !== undefined
-  if (undecided === undefined || !hasEffect) return outcome
-  const { namespace, name } = undecided.ref
+  if (uncertainException === undefined || !hasEffect) return outcome
+  const { namespace, name } = uncertainException.ref
   const reason = `Gatehouse cannot determine whether PolicyException ${namespace}/${name} exempts the request.`
   return { ...notEvaluated(reason, outcome.field), expressions: outcome.expressions ?? [] }
 }

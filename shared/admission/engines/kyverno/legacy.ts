@@ -77,10 +77,10 @@ function readCheck(
       ...readExpressions('validation', `${field}.validate.cel.expressions`, at(cel, 'expressions')),
     ],
   }
-  const original = createEvaluator(policy, rawRule, rule)
-  const generated = controllers.map(target => ({
+  const evaluator = createEvaluator(policy, rawRule, rule)
+  const autogenVariants = controllers.map(target => ({
     target,
-    variant: once(() => createEvaluator(policy, rewriteLegacyRule(rawRule, target), rule)),
+    getEvaluator: once(() => createEvaluator(policy, rewriteLegacyRule(rawRule, target), rule)),
   }))
   const failureAction =
     textAt(rawRule, 'validate', 'failureAction') ||
@@ -102,8 +102,12 @@ function readCheck(
           },
         ]
       const { group, kind } = context.request.kind
-      const autogenRules = generated.filter(({ target }) => target.kind === kind && target.group === group)
-      const outcomes = [original, ...autogenRules.map(({ variant }) => variant())].map(run => run(context))
+      const autogenRules = autogenVariants.filter(
+        ({ target }) => target.kind === kind && target.group === group,
+      )
+      const outcomes = [evaluator, ...autogenRules.map(({ getEvaluator }) => getEvaluator())].map(run =>
+        run(context),
+      )
       const matched = outcomes.filter(({ outcome }) => outcome !== 'notMatched')
       return matched.length > 0 ? matched : outcomes.slice(-1)
     },
@@ -227,7 +231,7 @@ function createCelRunner(
   field: string,
 ): (context: EngineContext) => Outcome {
   const cel = fieldsOf(at(rule, 'validate', 'cel'))
-  const program = once(() =>
+  const getProgram = once(() =>
     compileAsNative({
       paramKind: cel.paramKind ?? null,
       matchConditions: listOf(rule.celPreconditions),
@@ -253,7 +257,7 @@ function createCelRunner(
         'The rule’s parameter object was not found by name.',
         `${field}.validate.cel.paramRef`,
       )
-    const outcome = evaluateAsNative(program(), params && objectOf(params), mapField, context)
+    const outcome = evaluateAsNative(getProgram(), params && objectOf(params), mapField, context)
     // Kyverno reports only the first failed validation.
     return outcome.messages === undefined ? outcome : { ...outcome, messages: outcome.messages.slice(0, 1) }
   }

@@ -19,18 +19,18 @@ import {
 } from '#shared/kube/index.ts'
 import {
   allOf,
-  always,
   anyOf,
-  excluding,
   labelsOf,
   type Matcher,
   type MatchSubject,
   type Mismatch,
+  matchAll,
   matchObject,
+  negate,
   noMatch,
   notListed,
   testSelector,
-  unknown,
+  unknownMatch,
 } from '../matcher.ts'
 import { toNameConditions, toSelectorConditions } from '../outcomes.ts'
 
@@ -88,10 +88,10 @@ export function readMatch(block: unknown, field: string): Matcher {
 }
 
 export function readExclude(block: unknown, field: string): Matcher {
-  if (!isMapping(block)) return always
+  if (!isMapping(block)) return matchAll
   const read = (filter: Fields, path: string): Matcher => readFilter(filter, path, false)
-  if (listAt(block, 'any').length === 0) return excluding(field, allOf(mapFilters(block, field, read)))
-  return allOf(mapFilters(block, field, (filter, path) => excluding(path, read(filter, path))))
+  if (listAt(block, 'any').length === 0) return negate(field, allOf(mapFilters(block, field, read)))
+  return allOf(mapFilters(block, field, (filter, path) => negate(path, read(filter, path))))
 }
 
 function readFilter(filter: Fields, field: string, matchesWithoutUser: boolean): Matcher {
@@ -204,7 +204,7 @@ export function testWildcardSelector(
   )
 }
 
-function isSubject(subject: unknown, { username, groups }: TraceRequest['user']): boolean {
+function matchesSubject(subject: unknown, { username, groups }: TraceRequest['user']): boolean {
   const { kind, name, namespace } = fieldsOf(subject)
   if (kind === 'Group') return groups.some(group => matchesName(stringOf(name), group))
   if (kind === 'User') return matchesName(stringOf(name), username)
@@ -225,9 +225,9 @@ function createUserMatchers(filter: Fields, path: string, matchesWithoutUser: bo
         const { user } = subject.request
         const mismatch = noMatch(field, `${field} does not match user ${user.username}.`)
         if (user.username === '' && user.groups.length === 0) return matchesWithoutUser ? null : mismatch
-        if (key === 'subjects') return values.some(item => isSubject(item, user)) ? null : mismatch
+        if (key === 'subjects') return values.some(item => matchesSubject(item, user)) ? null : mismatch
         const roles = subject.roles()
-        if (roles === null) return unknown(field, 'RoleBindings that could not be read')
+        if (roles === null) return unknownMatch(field, 'RoleBindings that could not be read')
         return roles[key].some(role => values.includes(role)) ? null : mismatch
       }
     })
@@ -264,17 +264,21 @@ function toNamespaceConditions(
  * the rule entirely.
  */
 function isNamespaceWide(
-  { resources, ...user }: Fields,
+  { resources, ...userCriteria }: Fields,
   matchedKinds: readonly string[],
   isNamespace: boolean,
 ): boolean {
-  const { kinds, ...others } = fieldsOf(resources)
-  const entries = stringsOf(kinds)
+  const { kinds, ...resourceCriteria } = fieldsOf(resources)
+  const filterKinds = stringsOf(kinds)
   const coversKinds =
-    entries.length === 0 || entries.includes('*') || matchedKinds.every(kind => entries.includes(kind))
+    filterKinds.length === 0 ||
+    filterKinds.includes('*') ||
+    matchedKinds.every(kind => filterKinds.includes(kind))
   return (
     coversKinds &&
-    Object.keys({ ...user, ...others }).every(key => getNamespaceFields(isNamespace).includes(key))
+    Object.keys({ ...userCriteria, ...resourceCriteria }).every(key =>
+      getNamespaceFields(isNamespace).includes(key),
+    )
   )
 }
 

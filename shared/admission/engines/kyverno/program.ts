@@ -15,9 +15,9 @@ import type { ExpressionTrace } from '#shared/apiserver/request/types.ts'
 import type { Compiled } from '#shared/cel/index.ts'
 import {
   budgets,
+  createKyvernoValues,
   type KyvernoHost,
   kyvernoDialects,
-  kyvernoValues,
   PolicyCompiler,
 } from '#shared/cel/kubernetes/index.ts'
 import {
@@ -143,7 +143,10 @@ function createHost({ cluster, images, point, policy }: EngineContext, allowance
 
 export function runProgram(program: Program, context: EngineContext, allowances: Allowances): Outcome {
   const base = createCelContext(context, program.variables)
-  const input = { ...base, input: { ...base.input, extras: kyvernoValues(createHost(context, allowances)) } }
+  const input = {
+    ...base,
+    input: { ...base.input, extras: createKyvernoValues(createHost(context, allowances)) },
+  }
   const expressions: ExpressionTrace[] = []
   try {
     const run = program.type === 'validate' ? runValidations : runMutations
@@ -237,11 +240,12 @@ function runValidations(
     let message = program.policy.validations[index]?.message ?? ''
     const expression = program.messages[index]
     if (expression) {
-      const text = group.evaluate(expression, `spec.validations[${index}].messageExpression`)
-      traces.push(text.trace)
-      if (text.type === 'value') message = text.isHidden ? hiddenText : String(text.value)
-      if (text.type === 'error')
-        message = `failed to evaluate message expression: ${unwrapError(text.message, expression)}`
+      const messageResult = group.evaluate(expression, `spec.validations[${index}].messageExpression`)
+      traces.push(messageResult.trace)
+      if (messageResult.type === 'value')
+        message = messageResult.isHidden ? hiddenText : String(messageResult.value)
+      if (messageResult.type === 'error')
+        message = `failed to evaluate message expression: ${unwrapError(messageResult.message, expression)}`
     }
     message ||= `CEL expression validation failed at index ${index}`
     return { outcome: 'fail', field, reason: message, messages: [message], ...evidence }

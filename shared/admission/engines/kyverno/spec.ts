@@ -2,7 +2,7 @@
 
 import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
-import { always, type Matcher, noMatch } from '../matcher.ts'
+import { type Matcher, matchAll, noMatch } from '../matcher.ts'
 import type { EngineResource } from '../model.ts'
 import { toNameConditions } from '../outcomes.ts'
 
@@ -21,7 +21,7 @@ export const getOwnNamespaceConditions = (policy: EngineResource): readonly Name
 
 /** A namespaced policy applies only to objects in its own namespace. */
 export function createOwnNamespaceMatcher(policy: EngineResource): Matcher {
-  if (!isNamespaced(policy)) return always
+  if (!isNamespaced(policy)) return matchAll
   const { ref } = policy
   return ({ namespace, isNamespace }) =>
     namespace === ref.namespace && !isNamespace

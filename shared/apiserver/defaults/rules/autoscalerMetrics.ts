@@ -16,7 +16,7 @@ export function createFields(fields: Readonly<Record<string, Value | undefined>>
   return result
 }
 
-const identifier = (source: Fields, selector = 'selector'): Fields =>
+const toMetricIdentifier = (source: Fields, selector = 'selector'): Fields =>
   createFields({ name: stringOf(source.metricName), selector: source[selector] })
 const isZeroQuantity = (quantity: Value | undefined): boolean =>
   quantity === undefined || parseQuantity(stringOf(quantity))?.unscaled === 0n
@@ -29,13 +29,13 @@ export const specToV2: MetricConverters = {
     return createFields({
       describedObject: source.target,
       target: createFields({ type, value, averageValue: source.averageValue }),
-      metric: identifier(source),
+      metric: toMetricIdentifier(source),
     })
   },
   pods: source =>
     createFields({
       target: createFields({ type: 'AverageValue', averageValue: source.targetAverageValue ?? '0' }),
-      metric: identifier(source),
+      metric: toMetricIdentifier(source),
     }),
   resource: source =>
     createFields({
@@ -54,7 +54,7 @@ export const specToV2: MetricConverters = {
         value: source.targetValue,
         averageValue: source.targetAverageValue,
       }),
-      metric: identifier(source, 'metricSelector'),
+      metric: toMetricIdentifier(source, 'metricSelector'),
     }),
 }
 
@@ -63,12 +63,12 @@ export const statusToV2: MetricConverters = {
     createFields({
       current: createFields({ value: status.currentValue ?? '0', averageValue: status.averageValue }),
       describedObject: status.target,
-      metric: identifier(status),
+      metric: toMetricIdentifier(status),
     }),
   pods: status =>
     createFields({
       current: createFields({ averageValue: status.currentAverageValue ?? '0' }),
-      metric: identifier(status),
+      metric: toMetricIdentifier(status),
     }),
   resource: status =>
     createFields({
@@ -82,7 +82,7 @@ export const statusToV2: MetricConverters = {
   external: status =>
     createFields({
       current: createFields({ value: status.currentValue ?? '0', averageValue: status.currentAverageValue }),
-      metric: identifier(status, 'metricSelector'),
+      metric: toMetricIdentifier(status, 'metricSelector'),
     }),
 }
 
@@ -90,21 +90,21 @@ const getOrEmpty = (fields: Fields, name: string): Fields => getChild(fields, na
 
 /** In v1, spec field names start with `target` and status field names with `current`. */
 const createV1Converters = (part: 'target' | 'current'): MetricConverters => {
-  const value = (fields: Fields): Value | undefined => getOrEmpty(fields, part).value
-  const average = (fields: Fields): Value | undefined => getOrEmpty(fields, part).averageValue
+  const getValue = (fields: Fields): Value | undefined => getOrEmpty(fields, part).value
+  const getAverage = (fields: Fields): Value | undefined => getOrEmpty(fields, part).averageValue
   return {
     object: fields =>
       createFields({
         target: fields.describedObject,
         metricName: getOrEmpty(fields, 'metric').name,
-        [`${part}Value`]: value(fields),
+        [`${part}Value`]: getValue(fields),
         selector: getOrEmpty(fields, 'metric').selector,
-        averageValue: average(fields),
+        averageValue: getAverage(fields),
       }),
     pods: fields =>
       createFields({
         metricName: getOrEmpty(fields, 'metric').name,
-        [`${part}AverageValue`]: average(fields),
+        [`${part}AverageValue`]: getAverage(fields),
         selector: getOrEmpty(fields, 'metric').selector,
       }),
     resource: fields =>
@@ -112,14 +112,14 @@ const createV1Converters = (part: 'target' | 'current'): MetricConverters => {
         name: fields.name,
         container: fields.container,
         [`${part}AverageUtilization`]: getOrEmpty(fields, part).averageUtilization,
-        [`${part}AverageValue`]: average(fields),
+        [`${part}AverageValue`]: getAverage(fields),
       }),
     external: fields =>
       createFields({
         metricName: getOrEmpty(fields, 'metric').name,
         metricSelector: getOrEmpty(fields, 'metric').selector,
-        [`${part}Value`]: value(fields),
-        [`${part}AverageValue`]: average(fields),
+        [`${part}Value`]: getValue(fields),
+        [`${part}AverageValue`]: getAverage(fields),
       }),
   }
 }

@@ -40,13 +40,13 @@ const autoscalerAnnotations: readonly string[] = [
   annotation('scale-up-tolerance'),
 ]
 
-const struct = (name: string): GoType => ({ kind: 'struct', name })
-const listOf = (name: string): GoType => ({ kind: 'list', element: struct(name) })
+const structType = (name: string): GoType => ({ kind: 'struct', name })
+const listType = (name: string): GoType => ({ kind: 'list', element: structType(name) })
 const annotationTypes = {
-  metrics: listOf('MetricSpec@autoscaling/v1'),
-  currentMetrics: listOf('MetricStatus@autoscaling/v1'),
-  conditions: listOf('HorizontalPodAutoscalerCondition'),
-  behavior: struct('HorizontalPodAutoscalerBehavior@apis/autoscaling'),
+  metrics: listType('MetricSpec@autoscaling/v1'),
+  currentMetrics: listType('MetricStatus@autoscaling/v1'),
+  conditions: listType('HorizontalPodAutoscalerCondition'),
+  behavior: structType('HorizontalPodAutoscalerBehavior@apis/autoscaling'),
 } satisfies Record<keyof typeof annotationKeys, GoType>
 
 /** Returns undefined if the annotation is missing or invalid. The API server also ignores invalid ones. */
@@ -144,8 +144,9 @@ export function convertHpaToV1(fields: Fields, writeJson: WriteJson): void {
       annotationTypes[field],
     )
   }
-  const isTarget = (metric: Fields) => isCpuMetric(metric) && getUtilization(metric, 'target') !== undefined
-  const others = metrics.filter(metric => !isTarget(metric))
+  const isCpuTarget = (metric: Fields) =>
+    isCpuMetric(metric) && getUtilization(metric, 'target') !== undefined
+  const others = metrics.filter(metric => !isCpuTarget(metric))
   if (others.length > 0)
     writeAnnotation(
       'metrics',
@@ -159,11 +160,11 @@ export function convertHpaToV1(fields: Fields, writeJson: WriteJson): void {
   if (behavior !== undefined) writeAnnotation('behavior', mapKeys(behavior, upperFirst))
   if (conditions.length > 0) writeAnnotation('conditions', conditions)
 
-  const target = metrics.find(isTarget)
+  const target = metrics.find(isCpuTarget)
   if (target !== undefined) spec.targetCPUUtilizationPercentage = getUtilization(target, 'target')
-  const current = statuses.filter(isCpuMetric).map(metric => getUtilization(metric, 'current'))
-  const last = current.findLast(value => value !== undefined)
-  if (last !== undefined) status.currentCPUUtilizationPercentage = last
+  const utilizations = statuses.filter(isCpuMetric).map(metric => getUtilization(metric, 'current'))
+  const currentCpu = utilizations.findLast(value => value !== undefined)
+  if (currentCpu !== undefined) status.currentCPUUtilizationPercentage = currentCpu
   for (const name of ['metrics', 'behavior']) delete spec[name]
   for (const name of ['currentMetrics', 'conditions']) delete status[name]
 }

@@ -1,12 +1,12 @@
 /** Image references as github.com/distribution/reference parses them. */
 
-const component = '(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])'
-const host = `(?:${component}(?:\\.${component})*|\\[[a-fA-F0-9:]+\\])(?::[0-9]+)?`
-const part = '[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*'
-const path = `${part}(?:/${part})*`
+const hostLabel = '(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])'
+const host = `(?:${hostLabel}(?:\\.${hostLabel})*|\\[[a-fA-F0-9:]+\\])(?::[0-9]+)?`
+const pathSegment = '[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*'
+const path = `${pathSegment}(?:/${pathSegment})*`
 const tag = '\\w[\\w.-]{0,127}'
 const digest = '[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}'
-const reference = new RegExp(`^(${host}/)(${path})(?::(${tag}))?(?:@(${digest}))?$`)
+const referencePattern = new RegExp(`^(${host}/)(${path})(?::(${tag}))?(?:@(${digest}))?$`)
 
 /** The digest algorithms that are compiled into the API server. */
 const supportedDigest = /^(?:sha256:[a-f0-9]{64}|sha384:[a-f0-9]{96}|sha512:[a-f0-9]{128})$/
@@ -28,7 +28,7 @@ function normalize(image: string): string {
 export function getDefaultPullPolicy(image: string): 'Always' | 'IfNotPresent' {
   // Skip the regular expression for input that cannot be a valid reference.
   if (image.length > maxLength.reference || /^[a-f0-9]{64}$/.test(image)) return 'IfNotPresent'
-  const match = reference.exec(normalize(image))
+  const match = referencePattern.exec(normalize(image))
   if (match === null) return 'IfNotPresent'
   const [, , name = '', imageTag, imageDigest] = match
   if (name.length > maxLength.path || (imageDigest !== undefined && !supportedDigest.test(imageDigest)))

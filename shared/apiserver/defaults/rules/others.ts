@@ -10,7 +10,7 @@ import {
   setDefault,
 } from './rule.ts'
 
-const affinitySeconds = 10_800
+const defaultAffinitySeconds = 10_800
 
 function defaultSessionAffinity(spec: Fields): void {
   setDefault(spec, 'sessionAffinity', 'None')
@@ -18,7 +18,7 @@ function defaultSessionAffinity(spec: Fields): void {
   if (spec.sessionAffinity !== 'ClientIP') return
   const seconds = getChild(getChild(spec, 'sessionAffinityConfig'), 'clientIP')?.timeoutSeconds
   if (seconds !== undefined) return
-  spec.sessionAffinityConfig = { clientIP: { timeoutSeconds: affinitySeconds } }
+  spec.sessionAffinityConfig = { clientIP: { timeoutSeconds: defaultAffinitySeconds } }
 }
 
 function defaultTrafficPolicies(spec: Fields): void {
@@ -74,7 +74,7 @@ const namespace: Rule = {
   },
 }
 
-function base64(content: string): string {
+function encodeBase64(content: string): string {
   let bytes = ''
   for (const byte of new TextEncoder().encode(content)) bytes += String.fromCharCode(byte)
   return btoa(bytes)
@@ -85,8 +85,8 @@ const secret: Rule = {
     const stringData = getChild(fields, 'stringData')
     delete fields.stringData
     if (stringData === undefined || Object.keys(stringData).length === 0) return
-    const bytes = ensureChild(fields, 'data')
-    for (const [name, content] of Object.entries(stringData)) bytes[name] = base64(stringOf(content))
+    const data = ensureChild(fields, 'data')
+    for (const [name, content] of Object.entries(stringData)) data[name] = encodeBase64(stringOf(content))
   },
 }
 
@@ -98,10 +98,10 @@ const persistentVolume: Rule = {
   },
 }
 
-const rbac = 'rbac.authorization.k8s.io'
+const rbacGroup = 'rbac.authorization.k8s.io'
 const subject: Rule = {
   apply: fields => {
-    if (fields.kind === 'User' || fields.kind === 'Group') setDefault(fields, 'apiGroup', rbac)
+    if (fields.kind === 'User' || fields.kind === 'Group') setDefault(fields, 'apiGroup', rbacGroup)
   },
 }
 

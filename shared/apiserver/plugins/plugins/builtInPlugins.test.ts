@@ -111,8 +111,8 @@ describe('taints and tolerations', () => {
     ],
   ])('adds missing tolerations to a pod that tolerates %s', (_, tolerations, added) => {
     const { object } = run(defaultTolerationSeconds, pod({ tolerations }))
-    const all = specOf(object).tolerations as readonly JsonObject[]
-    expect(all.slice(tolerations.length)).toEqual(
+    const allTolerations = specOf(object).tolerations as readonly JsonObject[]
+    expect(allTolerations.slice(tolerations.length)).toEqual(
       added.map(key => ({
         key: `node.kubernetes.io/${key}`,
         operator: 'Exists',
@@ -345,7 +345,9 @@ describe('storage', () => {
   ])('validates a PVC resize: %s', (_, oldObject, object, detail) => {
     const request = createRequest(object, {
       ...forResource('', 'persistentvolumeclaims', 'PersistentVolumeClaim'),
-      operation: 'UPDATE', oldObject, name: 'data',
+      operation: 'UPDATE',
+      oldObject,
+      name: 'data',
     })
     const message = detail === undefined ? undefined : `persistentvolumeclaims "data" is forbidden: ${detail}`
     expect(run(volumeClaimResize, request, cluster).denied?.message).toBe(message)

@@ -13,19 +13,19 @@ import { defineWritePlugin, isRequestFor, type PluginRun } from '../admissionPlu
 import { admissionForbidden } from '../statuses.ts'
 import { findLimitViolations } from './limits.ts'
 
-const plugin = 'LimitRanger'
+const pluginName = 'LimitRanger'
 const rangeKind = { group: '', version: 'v1', kind: 'LimitRange' }
 const annotation = 'kubernetes.io/limit-ranger'
 
 /** Applies default requests and limits. Source: kubernetes, plugin/pkg/admission/limitranger. */
-export const limitDefaults = defineWritePlugin(plugin, run => {
+export const limitDefaults = defineWritePlugin(pluginName, run => {
   for (const range of findRanges(run))
     if (run.request.resource.resource === 'pods') applyPodDefaults(run, range)
   return run.result
 })
 
 /** Denies objects that violate a LimitRange. */
-export const limitBounds = defineWritePlugin(plugin, run => {
+export const limitBounds = defineWritePlugin(pluginName, run => {
   const { request, object, cluster } = run
   for (const range of findRanges(run)) {
     const { name } = identityOf(range)
@@ -47,7 +47,7 @@ export const limitBounds = defineWritePlugin(plugin, run => {
 function findRanges(run: PluginRun): readonly KubeObject[] {
   const { request } = run
   const isHandled =
-    run.isCreate('pods') || run.updates('pods/resize') || isRequestFor(request, 'persistentvolumeclaims')
+    run.isCreate('pods') || run.isUpdate('pods/resize') || isRequestFor(request, 'persistentvolumeclaims')
   if (!isHandled || isSet(request.oldObject, 'metadata', 'deletionTimestamp')) return []
   const ranges = run.list(rangeKind, request.namespace) ?? []
   if (ranges.length === 0 || request.isObjectKnown) return ranges
@@ -60,7 +60,7 @@ function applyPodDefaults(run: PluginRun, range: KubeObject): void {
   const changes: string[] = []
   const withDefaults = (container: JsonObject, label: string): JsonObject => {
     const resources = { ...objectOf(container.resources) }
-    const previousChanges = changes.length
+    const countBefore = changes.length
     for (const [noun, source] of Object.entries({ request: 'defaultRequest', limit: 'default' })) {
       const existing = objectOf(resources[`${noun}s`])
       const defaults = limits.flatMap(limit => Object.entries(objectOf(limit[source])))
@@ -70,12 +70,12 @@ function applyPodDefaults(run: PluginRun, range: KubeObject): void {
       resources[`${noun}s`] = { ...existing, ...missing }
       changes.push(`${names.join(', ')} ${noun} for ${label} ${stringOf(container.name)}`)
     }
-    return changes.length === previousChanges ? container : { ...container, resources }
+    return changes.length === countBefore ? container : { ...container, resources }
   }
   for (const [list, label] of Object.entries({ containers: 'container', initContainers: 'init container' })) {
-    const previousChanges = changes.length
+    const countBefore = changes.length
     const containers = objectsAt(run.spec, list).map(container => withDefaults(container, label))
-    if (changes.length > previousChanges) run.patch('spec', { [list]: containers })
+    if (changes.length > countBefore) run.patch('spec', { [list]: containers })
   }
   if (changes.length === 0) return
   const summary = changes.join('; ')

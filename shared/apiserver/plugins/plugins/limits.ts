@@ -90,11 +90,11 @@ function checkLimit(limit: JsonObject, { requests, limits }: ResourceRequirement
 }
 
 /** Builds a check for a minimum (`direction` -1) or a maximum (1). It returns the message's suffix, or null. */
-const checkBound = (forbiddenSide: number, required: keyof Usage) => (bound: Quantity, usage: Usage) => {
+const checkBound = (direction: number, required: keyof Usage) => (bound: Quantity, usage: Usage) => {
   if (usage[required] === undefined) return `.  No ${required} is specified`
   for (const part of [required, required === 'limit' ? 'request' : 'limit'] as const) {
     const value = usage[part]
-    if (value && compareQuantities(value, bound) === forbiddenSide)
+    if (value && compareQuantities(value, bound) === direction)
       return `, but ${part} is ${printQuantity(value)}`
   }
   return null

@@ -2,7 +2,7 @@ import { at, findObject } from '#shared/kube/index.ts'
 import { type AdmissionPlugin, type PluginResult, PluginRun } from '../admissionPlugin.ts'
 import { formatGroupResource } from '../statuses.ts'
 
-const plugin = 'NamespaceLifecycle'
+const pluginName = 'NamespaceLifecycle'
 const namespaceKind = { group: '', version: 'v1', kind: 'Namespace' }
 const immortalNamespaces: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public'])
 
@@ -11,8 +11,8 @@ const immortalNamespaces: ReadonlySet<string> = new Set(['default', 'kube-system
  * pkg/admission/plugin/namespace/lifecycle.
  */
 export const namespaceLifecycle: AdmissionPlugin = {
-  name: plugin,
-  run: (request, object, cluster) => admit(new PluginRun(plugin, request, object, cluster)),
+  name: pluginName,
+  run: (request, object, cluster) => admit(new PluginRun(pluginName, request, object, cluster)),
 }
 
 function admit(run: PluginRun): PluginResult {
@@ -23,13 +23,13 @@ function admit(run: PluginRun): PluginResult {
   const isReview = formatGroupResource(resource) === 'localsubjectaccessreviews.authorization.k8s.io'
   const isWrite = operation === 'CREATE' || operation === 'UPDATE'
   if (!isWrite || isReview || isNamespace || name === '') return run.result
-  const found = findObject(run.cluster, namespaceKind, '', name)
-  if (found.state === 'unknown') return run.unknown(found, { name })
-  if (found.state === 'absent') {
+  const lookup = findObject(run.cluster, namespaceKind, '', name)
+  if (lookup.state === 'unknown') return run.markUnknown(lookup, { name })
+  if (lookup.state === 'absent') {
     const status = { code: 404, reason: 'NotFound', message: `namespaces ${JSON.stringify(name)} not found` }
     return run.deny(status, `Namespace ${name} does not exist.`, { name })
   }
-  if (operation === 'CREATE' && at(found.object.status, 'phase') === 'Terminating') {
+  if (operation === 'CREATE' && at(lookup.object.status, 'phase') === 'Terminating') {
     const message = `unable to create new content in namespace ${name} because it is being terminated`
     return run.forbid(message, { name, field: 'status.phase' })
   }

@@ -57,10 +57,10 @@ describe('ServiceAccount', () => {
       {},
       false,
     ],
-  ])('decides whether to mount the token when %s', (_, spec, overrides, mounted) => {
+  ])('decides whether to mount the token when %s', (_, spec, overrides, isMounted) => {
     const request = pod({ containers: [container('a')], ...spec })
     const { object } = run(serviceAccount, request, clusterWithAccounts(account(overrides)))
-    expect(specOf(object).volumes !== undefined).toBe(mounted)
+    expect(specOf(object).volumes !== undefined).toBe(isMounted)
   })
 
   it('reuses an existing token volume', () => {
@@ -116,7 +116,7 @@ describe('ServiceAccount', () => {
       'imagePullSecrets[0].name="other" is not allowed because service account strict does not reference that imagePullSecret',
     ],
   ])('rejects %s', (_, spec, detail) => {
-    const strict = {
+    const strictAccount = {
       metadata: {
         name: 'strict',
         namespace: 'shop',
@@ -125,8 +125,10 @@ describe('ServiceAccount', () => {
       secrets: [{ name: 'app-secret' }],
     }
     const message = `pods "p" is forbidden: ${detail}`
-    expect(run(serviceAccount, pod(spec), clusterWithAccounts(strict)).denied?.message).toBe(message)
-    expect(run(serviceAccountSecrets, pod(spec), clusterWithAccounts(strict)).denied?.message).toBe(message)
+    expect(run(serviceAccount, pod(spec), clusterWithAccounts(strictAccount)).denied?.message).toBe(message)
+    expect(run(serviceAccountSecrets, pod(spec), clusterWithAccounts(strictAccount)).denied?.message).toBe(
+      message,
+    )
   })
 
   it.each([
@@ -261,12 +263,12 @@ describe('LimitRanger', () => {
       ...spec,
       initContainers: [{ ...containerWithResources({ cpu: '3' }), restartPolicy: 'Always' }],
     }
-    const sum = run(
+    const sidecarDenial = run(
       limitBounds,
       pod(withSidecar),
       clusterWithLimit({ type: 'Pod', min: { cpu: '6' } }),
     ).denied
-    expect(sum?.message).toMatch(/per Pod is 6, but request is 5$/)
+    expect(sidecarDenial?.message).toMatch(/per Pod is 6, but request is 5$/)
   })
 
   it('checks the storage request of a PVC', () => {
@@ -284,9 +286,9 @@ describe('LimitRanger', () => {
     ['an update', { operation: 'UPDATE' as const }, 0],
     ['a resize', { operation: 'UPDATE' as const, subresource: 'resize' }, 1],
     ['a terminating pod', { oldObject: { metadata: { deletionTimestamp: 'x' } } }, 0],
-  ])('checks only new pods and resizes: %s', (_, overrides, count) => {
+  ])('checks only new pods and resizes: %s', (_, overrides, stepCount) => {
     const request = { ...pod({ containers: [] }), ...overrides }
-    expect(run(limitBounds, request, clusterWithLimit({ type: 'Container' })).steps).toHaveLength(count)
+    expect(run(limitBounds, request, clusterWithLimit({ type: 'Container' })).steps).toHaveLength(stepCount)
   })
 
   it('is unknown if LimitRanges are unreadable and skipped if there are none', () => {

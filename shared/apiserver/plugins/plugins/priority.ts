@@ -12,7 +12,7 @@ import {
 import { defineWritePlugin, isRequestFor, type PluginResult, type PluginRun } from '../admissionPlugin.ts'
 import { integerAt } from '../json.ts'
 
-const plugin = 'Priority'
+const pluginName = 'Priority'
 const classKind = { group: 'scheduling.k8s.io', version: 'v1', kind: 'PriorityClass' }
 
 interface ResolvedPriority {
@@ -25,7 +25,7 @@ interface ResolvedPriority {
 const noPriority: ResolvedPriority = { name: '', value: 0, preemptionPolicy: 'PreemptLowerPriority' }
 
 /** Sets a Pod's priority from its class. Source: kubernetes, plugin/pkg/admission/priority. */
-export const priority = defineWritePlugin(plugin, run => {
+export const priority = defineWritePlugin(pluginName, run => {
   if (!isRequestFor(run.request, 'pods')) return run.result
   if (!run.request.isObjectKnown) return run.requireObject('the Pod’s PriorityClass')
   if (run.request.operation === 'UPDATE') return preservePriority(run)
@@ -34,24 +34,26 @@ export const priority = defineWritePlugin(plugin, run => {
     const classes = run.list(classKind, '')
     return classes === null ? run.result : applyPriority(run, findLowestDefault(classes) ?? noPriority)
   }
-  const found = findObject(run.cluster, classKind, '', name)
-  if (found.state === 'unknown') return run.unknown(found, { name })
-  if (found.state === 'found') return applyPriority(run, readPriority(found.object))
+  const lookup = findObject(run.cluster, classKind, '', name)
+  if (lookup.state === 'unknown') return run.markUnknown(lookup, { name })
+  if (lookup.state === 'found') return applyPriority(run, readPriority(lookup.object))
   return run.forbid(`no PriorityClass with name ${name} was found`, { name, field: 'spec.priorityClassName' })
 })
 
 /** Allows at most one default PriorityClass. */
-export const priorityClassDefault = defineWritePlugin(plugin, run => {
+export const priorityClassDefault = defineWritePlugin(pluginName, run => {
   if (!isRequestFor(run.request, 'priorityclasses', classKind.group) || run.object.globalDefault !== true)
     return run.result
-  const found = listObjects(run.cluster, classKind, '')
-  const name = found.state === 'known' ? findLowestDefault(found.items)?.name : undefined
+  const lookup = listObjects(run.cluster, classKind, '')
+  const name = lookup.state === 'known' ? findLowestDefault(lookup.items)?.name : undefined
   if (name !== undefined && (run.request.operation === 'CREATE' || name !== run.objectName)) {
     const message = `PriorityClass ${name} is already marked as default. Only one default can exist`
     return run.forbid(message, { name, field: 'globalDefault' })
   }
-  const missing = checkIncomplete(found)
-  return missing ? run.unknown(missing) : run.step('passed', 'No other PriorityClass is the default.')
+  const incomplete = checkIncomplete(lookup)
+  return incomplete
+    ? run.markUnknown(incomplete)
+    : run.step('passed', 'No other PriorityClass is the default.')
 })
 
 function preservePriority(run: PluginRun): PluginResult {

@@ -20,14 +20,14 @@ const classKind = { group: 'node.k8s.io', version: 'v1', kind: 'RuntimeClass' }
 const overheadMismatchMessage = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead"
 
 /** Creates a plugin that looks up the Pod's RuntimeClass and passes it (or null) to `admit`. */
-const classPlugin = (admit: (run: PluginRun, podClass: KubeObject | null, name: string) => PluginResult) =>
+const definePlugin = (admit: (run: PluginRun, podClass: KubeObject | null, name: string) => PluginResult) =>
   defineWritePlugin('RuntimeClass', run => {
     if (!run.isCreate('pods')) return run.result
     if (!run.request.isObjectKnown) return run.requireObject('the Pod’s RuntimeClass')
     if (!isSet(run.spec, 'runtimeClassName')) return admit(run, null, '')
     const name = stringOf(run.spec.runtimeClassName)
     const lookup = findObject(run.cluster, classKind, '', name)
-    if (lookup.state === 'unknown') return run.unknown(lookup, { name })
+    if (lookup.state === 'unknown') return run.markUnknown(lookup, { name })
     if (lookup.state === 'found') return admit(run, lookup.object, name)
     const message = `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`
     return run.forbid(message, { name, field: 'spec.runtimeClassName' })
@@ -40,7 +40,7 @@ const hasSameOverhead = (spec: JsonObject, { overhead }: KubeObject): boolean =>
  * Applies a RuntimeClass's overhead, node selector and tolerations to a Pod. Source: kubernetes,
  * plugin/pkg/admission/runtimeclass.
  */
-export const runtimeClass = classPlugin((run, podClass, name) => {
+export const runtimeClass = definePlugin((run, podClass, name) => {
   if (podClass === null) return run.result
   const { spec, object } = run
   const hasOwnOverhead = resourceListAt(spec, 'overhead').size > 0
@@ -56,9 +56,9 @@ export const runtimeClass = classPlugin((run, podClass, name) => {
   }
   const nodeSelector = { ...podSelector, ...classSelector }
   if (!isEqual(nodeSelector, podSelector)) run.patch('spec', { nodeSelector })
-  const [before, added] = [objectsAt(spec, 'tolerations'), objectsAt(podClass.scheduling, 'tolerations')]
-  const tolerations = added.length === 0 ? before : mergeTolerations([...before, ...added])
-  if (!isEqual(tolerations, before)) run.patch('spec', { tolerations })
+  const [current, added] = [objectsAt(spec, 'tolerations'), objectsAt(podClass.scheduling, 'tolerations')]
+  const tolerations = added.length === 0 ? current : mergeTolerations([...current, ...added])
+  if (!isEqual(tolerations, current)) run.patch('spec', { tolerations })
   if (podClass.overhead && !hasOwnOverhead)
     run.patch('spec', { overhead: objectAt(podClass.overhead, 'podFixed') })
   return run.object === object
@@ -67,7 +67,7 @@ export const runtimeClass = classPlugin((run, podClass, name) => {
 })
 
 /** Validates that the Pod's overhead matches its RuntimeClass. */
-export const runtimeClassOverhead = classPlugin((run, podClass, name) => {
+export const runtimeClassOverhead = definePlugin((run, podClass, name) => {
   if (podClass?.overhead)
     return hasSameOverhead(run.spec, podClass)
       ? run.step('passed', `The Pod’s overhead matches RuntimeClass ${name}.`, { name })

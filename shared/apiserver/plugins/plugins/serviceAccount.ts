@@ -15,7 +15,7 @@ import { defineWritePlugin, type PluginResult, type PluginRun } from '../admissi
 import { booleanAt } from '../json.ts'
 import { checkMountableSecrets, getReferencedSecrets } from './mountableSecrets.ts'
 
-const plugin = 'ServiceAccount'
+const pluginName = 'ServiceAccount'
 const serviceAccountKind = { group: '', version: 'v1', kind: 'ServiceAccount' }
 const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount'
 const volumePrefix = 'kube-api-access-'
@@ -29,7 +29,7 @@ const tokenExpirationSeconds = 3607
  * Sets a Pod's ServiceAccount, token volume and image pull secrets. Source: kubernetes,
  * plugin/pkg/admission/serviceaccount.
  */
-export const serviceAccount = defineWritePlugin(plugin, run => {
+export const serviceAccount = defineWritePlugin(pluginName, run => {
   if (!run.isCreate('pods')) return run.result
   if (!run.request.isObjectKnown) return run.requireObject('the Pod’s ServiceAccount')
   if (isMirror(run.object)) return validateMirrorPod(run)
@@ -43,9 +43,9 @@ export const serviceAccount = defineWritePlugin(plugin, run => {
 })
 
 /** Rechecks mountable secrets after all mutations have been applied. */
-export const serviceAccountSecrets = defineWritePlugin(plugin, run => {
+export const serviceAccountSecrets = defineWritePlugin(pluginName, run => {
   const { namespace, isObjectKnown } = run.request
-  if (!run.isCreate('pods') && !run.updates('pods/ephemeralcontainers')) return run.result
+  if (!run.isCreate('pods') && !run.isUpdate('pods/ephemeralcontainers')) return run.result
   if (!isObjectKnown) return run.requireObject('the Pod’s ServiceAccount')
   if (run.isCreate('pods') && isMirror(run.object)) return validateMirrorPod(run)
   const name = stringOf(run.spec.serviceAccountName)
@@ -73,11 +73,11 @@ function validateMirrorPod(run: PluginRun): PluginResult {
 
 /** Records a step and returns null if the account is missing or unknown. */
 function findServiceAccount(run: PluginRun, accountName: string): JsonObject | null {
-  const found = findObject(run.cluster, serviceAccountKind, run.request.namespace, accountName)
-  if (found.state === 'found') return objectOf(found.object)
+  const lookup = findObject(run.cluster, serviceAccountKind, run.request.namespace, accountName)
+  if (lookup.state === 'found') return objectOf(lookup.object)
   const name = `${run.request.namespace}/${accountName}`
   const message = `error looking up service account ${name}: serviceaccount ${JSON.stringify(accountName)} not found`
-  if (found.state === 'unknown') run.unknown(found, { name })
+  if (lookup.state === 'unknown') run.markUnknown(lookup, { name })
   else run.forbid(message, { name, field: 'spec.serviceAccountName' })
   return null
 }
@@ -90,12 +90,12 @@ function admit(run: PluginRun, account: JsonObject, name: string, originalSpec: 
   if (enforcesMountableSecrets(account) && enforceSecrets(run, account, name)) return run.result
   const details = { name: `${run.request.namespace}/${name}` }
   if (run.spec === originalSpec) return run.step('passed', `ServiceAccount ${name} exists.`, details)
-  const added = ['serviceAccountName', 'volumes', 'imagePullSecrets'].filter(
+  const changedFields = ['serviceAccountName', 'volumes', 'imagePullSecrets'].filter(
     field => originalSpec[field] !== run.spec[field],
   )
   const assumption = `The API server generates a random suffix for the token volume name. The trace shows the name as ${volumePrefix}${suffixPlaceholder}.`
-  if (added.includes('volumes')) run.set({ assumptions: [assumption] })
-  const summary = added.join(', ') || 'token volume mounts'
+  if (changedFields.includes('volumes')) run.set({ assumptions: [assumption] })
+  const summary = changedFields.join(', ') || 'token volume mounts'
   return run.step('mutated', `Sets ${summary} for ServiceAccount ${name}.`, details)
 }
 

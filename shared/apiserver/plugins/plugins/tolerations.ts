@@ -1,8 +1,8 @@
 import { type JsonObject, objectsAt, textAt } from '#shared/kube/index.ts'
 import { defineWritePlugin, isRequestFor } from '../admissionPlugin.ts'
 
-const notReady = 'node.kubernetes.io/not-ready'
-const unreachable = 'node.kubernetes.io/unreachable'
+const notReadyKey = 'node.kubernetes.io/not-ready'
+const unreachableKey = 'node.kubernetes.io/unreachable'
 /** Default of `--default-{not-ready,unreachable}-toleration-seconds`. */
 const defaultSeconds = 300
 
@@ -11,10 +11,10 @@ export const taintNodes = defineWritePlugin('TaintNodesByCondition', run => {
   if (!run.isCreate('nodes')) return run.result
   if (!run.request.isObjectKnown) return run.requireObject('the node’s taints')
   const taints = objectsAt(run.spec, 'taints')
-  if (taints.some(({ key, effect }) => key === notReady && effect === 'NoSchedule'))
-    return run.step('passed', `The node already has the taint ${notReady}.`)
-  run.patch('spec', { taints: [...taints, { key: notReady, effect: 'NoSchedule' }] })
-  return run.step('mutated', `Adds the taint ${notReady}:NoSchedule, which every new node gets.`)
+  if (taints.some(({ key, effect }) => key === notReadyKey && effect === 'NoSchedule'))
+    return run.step('passed', `The node already has the taint ${notReadyKey}.`)
+  run.patch('spec', { taints: [...taints, { key: notReadyKey, effect: 'NoSchedule' }] })
+  return run.step('mutated', `Adds the taint ${notReadyKey}:NoSchedule, which every new node gets.`)
 })
 
 /**
@@ -25,7 +25,7 @@ export const defaultTolerationSeconds = defineWritePlugin('DefaultTolerationSeco
   if (!isRequestFor(run.request, 'pods')) return run.result
   if (!run.request.isObjectKnown) return run.requireObject('the Pod’s tolerations')
   const tolerations = objectsAt(run.spec, 'tolerations')
-  const missing = [notReady, unreachable].filter(key => !tolerations.some(item => tolerates(item, key)))
+  const missing = [notReadyKey, unreachableKey].filter(key => !tolerations.some(item => tolerates(item, key)))
   if (missing.length === 0)
     return run.step('passed', 'The Pod already tolerates the not-ready and unreachable taints.')
   run.patch('spec', { tolerations: [...tolerations, ...missing.map(createToleration)] })

@@ -29,7 +29,7 @@ const classKind = { group: 'storage.k8s.io', version: 'v1', kind: 'StorageClass'
  */
 export const volumeClaimResize = defineWritePlugin('PersistentVolumeClaimResize', run => {
   const { oldObject, isObjectKnown } = run.request
-  if (!run.updates('persistentvolumeclaims')) return run.result
+  if (!run.isUpdate('persistentvolumeclaims')) return run.result
   if (!isObjectKnown) return run.requireObject('the PVC’s requested size')
   if (oldObject === null || !isExpansion(run.object, oldObject)) return run.result
   if (at(oldObject.status, 'phase') !== 'Bound')
@@ -38,17 +38,17 @@ export const volumeClaimResize = defineWritePlugin('PersistentVolumeClaimResize'
     'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
   const name = getStorageClassName(run.object)
   if (name === '' || name !== getStorageClassName(oldObject)) return run.forbid(message)
-  const found = findObject(run.cluster, classKind, '', name)
-  if (found.state === 'unknown') return run.unknown(found, { name })
-  return found.state === 'found' && found.object.allowVolumeExpansion === true
+  const lookup = findObject(run.cluster, classKind, '', name)
+  if (lookup.state === 'unknown') return run.markUnknown(lookup, { name })
+  return lookup.state === 'found' && lookup.object.allowVolumeExpansion === true
     ? run.step('passed', `StorageClass ${name} allows volume expansion.`, { name })
     : run.forbid(message, { name, field: 'allowVolumeExpansion' })
 })
 
 function isExpansion(object: JsonObject, old: JsonObject): boolean {
-  const size = (claim: JsonObject) => toQuantity(at(claim.spec, 'resources', 'requests', 'storage'))
-  const newSize = size(object)
-  const oldSize = size(old)
+  const sizeOf = (claim: JsonObject) => toQuantity(at(claim.spec, 'resources', 'requests', 'storage'))
+  const newSize = sizeOf(object)
+  const oldSize = sizeOf(old)
   if (newSize === null) return false
   return oldSize === null ? newSize.unscaled > 0n : compareQuantities(newSize, oldSize) > 0
 }

@@ -146,11 +146,11 @@ export const appArmorProfile: Check = pod => {
 }
 
 const baseSeLinuxTypes: readonly string[] = ['', 'container_t', 'container_init_t', 'container_kvm_t']
-export const seLinuxOptions = seLinuxCheck(baseSeLinuxTypes)
+export const seLinuxOptions = createSeLinuxCheck(baseSeLinuxTypes)
 /** Kubernetes 1.31 and later also allow `container_engine_t`. */
-export const seLinuxOptionsWithEngine = seLinuxCheck([...baseSeLinuxTypes, 'container_engine_t'])
+export const seLinuxOptionsWithEngine = createSeLinuxCheck([...baseSeLinuxTypes, 'container_engine_t'])
 
-function seLinuxCheck(allowed: readonly string[]): Check {
+function createSeLinuxCheck(allowed: readonly string[]): Check {
   return pod => {
     const types = new Set<string>()
     const forbiddenFields = new Set<string>()
@@ -176,12 +176,12 @@ function seLinuxCheck(allowed: readonly string[]): Check {
   }
 }
 
-const podSeccomp = 'seccomp.security.alpha.kubernetes.io/pod'
-const containerSeccomp = 'container.seccomp.security.alpha.kubernetes.io/'
+const podSeccompKey = 'seccomp.security.alpha.kubernetes.io/pod'
+const seccompKeyPrefix = 'container.seccomp.security.alpha.kubernetes.io/'
 
 /** Through 1.18, seccomp profiles were set with annotations. */
 export const seccompAnnotations: Check = pod => {
-  const keys = [podSeccomp, ...namesOf(pod.containers).map(name => `${containerSeccomp}${name}`)]
+  const keys = [podSeccompKey, ...namesOf(pod.containers).map(name => `${seccompKeyPrefix}${name}`)]
   const violators = new Set<string>()
   for (const key of keys) {
     const value = ownValue(pod.annotations, key)
@@ -196,7 +196,7 @@ export const seccompAnnotations: Check = pod => {
 }
 
 /** Returns null if no seccomp profile is set. */
-export function seccompType(owner: JsonObject): string | null {
+export function seccompTypeOf(owner: JsonObject): string | null {
   const profile = getSecurityField(owner, 'seccompProfile')
   return profile === null ? null : textAt(profile, 'type')
 }
@@ -207,7 +207,7 @@ export const isAllowedSeccompType = (type: string | null): boolean =>
 export const seccompProfile: Check = pod => {
   const values = new Set<string>()
   const isForbidden = (owner: JsonObject): boolean => {
-    const type = seccompType(owner)
+    const type = seccompTypeOf(owner)
     if (type === null || isAllowedSeccompType(type)) return false
     values.add(type)
     return true

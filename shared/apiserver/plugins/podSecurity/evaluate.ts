@@ -24,7 +24,7 @@ export const formatViolations = (violations: readonly Violation[]): string =>
 
 /** Some restricted checks replace a baseline check. */
 function selectChecks(isRestricted: boolean, minor: number, pod: CheckedPod): readonly (Check | false)[] {
-  const restrictedSince = (first: number): boolean => isRestricted && minor >= first
+  const restrictedSince = (minMinor: number): boolean => isRestricted && minor >= minMinor
   // Windows Pods are exempt from Linux-only settings, and root in a user namespace has no host privileges.
   const isLinux = minor < 25 || textAt(pod.spec.os, 'name') !== 'windows'
   const usesHostUsers = minor < 35 || pod.spec.hostUsers !== false

@@ -13,23 +13,23 @@ export function validateNamespaceLabels(run: PluginRun): PluginResult {
   const { request, objectName: name } = run
   if (!request.isObjectKnown) return run.requireObject('the namespace’s labels')
   const { enforce, errors } = readPolicy(objectAt(run.object.metadata, 'labels'))
-  const old =
+  const oldPolicy =
     request.operation === 'CREATE' ? null : readPolicy(objectAt(request.oldObject, 'metadata', 'labels'))
-  if (errors.length > 0 && !isEqual(errors, old?.errors)) {
+  if (errors.length > 0 && !isEqual(errors, oldPolicy?.errors)) {
     const reason = `The Pod Security labels are invalid: ${errors.join('; ')}.`
     const message = `Namespace ${JSON.stringify(name)} is invalid: ${joinErrors(errors)}`
     return run.deny({ code: 422, reason: 'Invalid', message }, reason, { name, field: 'metadata.labels' })
   }
-  if (old === null || enforce.level === 'privileged') return run.result
+  if (oldPolicy === null || enforce.level === 'privileged') return run.result
   const mayBeStricter =
-    enforce.version !== old.enforce.version || compareLevels(enforce.level, old.enforce.level) > 0
+    enforce.version !== oldPolicy.enforce.version || compareLevels(enforce.level, oldPolicy.enforce.level) > 0
   return mayBeStricter ? checkExistingPods(run, name, enforce) : run.result
 }
 
 function checkExistingPods(run: PluginRun, name: string, enforce: LevelVersion): PluginResult {
   const pods = run.list(podKind, name, { name, field })
   if (pods === null) return run.result
-  const warnings = podWarnings(pods, enforce, run.cluster.minor)
+  const warnings = getPodWarnings(pods, enforce, run.cluster.minor)
   const level = formatLevel(enforce)
   if (warnings.length === 0)
     return run.step('passed', `All Pods in the namespace comply with ${level}.`, { name, field })
@@ -39,11 +39,15 @@ function checkExistingPods(run: PluginRun, name: string, enforce: LevelVersion):
   return run.step('warned', reason, { name, field })
 }
 
-function podWarnings(pods: readonly KubeObject[], enforce: LevelVersion, minor: number): readonly string[] {
+function getPodWarnings(
+  pods: readonly KubeObject[],
+  enforce: LevelVersion,
+  minor: number,
+): readonly string[] {
   const podsByReason = new Map<string, string[]>()
   for (const pod of pods) {
-    const checked = toCheckedPod(objectOf(pod.metadata), objectOf(pod.spec))
-    const reasons = findViolations(enforce, checked, minor)
+    const checkedPod = toCheckedPod(objectOf(pod.metadata), objectOf(pod.spec))
+    const reasons = findViolations(enforce, checkedPod, minor)
       .map(({ reason }) => reason)
       .join(', ')
     if (reasons === '') continue

@@ -91,7 +91,7 @@ describe('baseline', () => {
       'hostProcess (container "c" must not set securityContext.windowsOptions.hostProcess=true)',
     ],
   ])('reports the expected violations for %s', (_, spec, expected) => {
-  expect(describeViolations(spec, 'baseline')).toBe(expected)
+    expect(describeViolations(spec, 'baseline')).toBe(expected)
     expect(describeViolations(spec, 'privileged')).toBe('')
   })
 })
@@ -180,7 +180,7 @@ describe('restricted', () => {
 })
 
 describe('readPolicy', () => {
-  const label = (entries: Record<string, string>) =>
+  const prefixLabels = (entries: Record<string, string>) =>
     Object.fromEntries(
       Object.entries(entries).map(([key, value]) => [`pod-security.kubernetes.io/${key}`, value]),
     )
@@ -203,7 +203,7 @@ describe('readPolicy', () => {
       'privileged',
     ],
   ])('%s', (_, labels, enforce, audit, warn) => {
-    const policy = readPolicy(label(labels))
+    const policy = readPolicy(prefixLabels(labels))
     expect([policy.enforce.level, policy.audit.level, policy.warn.level]).toEqual([enforce, audit, warn])
   })
 
@@ -213,7 +213,9 @@ describe('readPolicy', () => {
     ['v1.025', 'latest'],
     ['v2.0', 'latest'],
   ])('parses the version label %s as %s', (text, version) => {
-    expect(readPolicy(label({ enforce: 'baseline', 'enforce-version': text })).enforce.version).toBe(version)
+    expect(readPolicy(prefixLabels({ enforce: 'baseline', 'enforce-version': text })).enforce.version).toBe(
+      version,
+    )
   })
 })
 
@@ -269,11 +271,11 @@ describe('PodSecurity', () => {
     ['example.com', 'deployments', { spec: { template: { spec: privilegedSpec } } }, false],
   ])(
     'warns only for built-in workloads with a violating template: %s %s',
-    (group, resource, object, warned) => {
+    (group, resource, object, hasWarning) => {
       const result = run(
         createRequest(object as JsonObject, { resource: { group, version: 'v1', resource } }),
       )
-      expect((result.warnings?.length ?? 0) > 0).toBe(warned)
+      expect((result.warnings?.length ?? 0) > 0).toBe(hasWarning)
     },
   )
 
@@ -319,7 +321,7 @@ describe('PodSecurity', () => {
 })
 
 describe('PodSecurity on namespace writes', () => {
-  const write = (labels: Record<string, string>, old?: Record<string, string>) =>
+  const namespaceRequest = (labels: Record<string, string>, old?: Record<string, string>) =>
     createRequest(namespace(labels), {
       resource: { group: '', version: 'v1', resource: 'namespaces' },
       kind: { group: '', version: 'v1', kind: 'Namespace' },
@@ -330,10 +332,14 @@ describe('PodSecurity on namespace writes', () => {
   const invalidLabelMessage =
     'Namespace "shop" is invalid: metadata.labels[pod-security.kubernetes.io/enforce]: Invalid value: "x": must be one of privileged, baseline, restricted'
   it.each([
-    ['rejects a create with an invalid label', write(enforce('x')), invalidLabelMessage],
-    ['rejects adding an invalid label', write(enforce('x'), {}), invalidLabelMessage],
-    ['allows an unchanged invalid label', write({ ...enforce('x'), a: 'b' }, enforce('x')), undefined],
-    ['allows a namespace without labels', write({}), undefined],
+    ['rejects a create with an invalid label', namespaceRequest(enforce('x')), invalidLabelMessage],
+    ['rejects adding an invalid label', namespaceRequest(enforce('x'), {}), invalidLabelMessage],
+    [
+      'allows an unchanged invalid label',
+      namespaceRequest({ ...enforce('x'), a: 'b' }, enforce('x')),
+      undefined,
+    ],
+    ['allows a namespace without labels', namespaceRequest({}), undefined],
   ])('%s', (_, request, message) => {
     expect(run(request).denied?.message).toBe(message)
   })
@@ -347,14 +353,14 @@ describe('PodSecurity on namespace writes', () => {
       createPod('d', {}),
     ]
     const cluster = createClusterState(['Pod', pods])
-    expect(run(write(enforce('baseline'), {}), cluster).warnings).toEqual([
+    expect(run(namespaceRequest(enforce('baseline'), {}), cluster).warnings).toEqual([
       'existing pods in namespace "shop" violate the new PodSecurity enforce level "baseline:latest"',
       'a (and 1 other pod): privileged',
       'c: host namespaces',
     ])
-    expect(run(write(enforce('baseline'), enforce('restricted')), cluster).steps).toEqual([])
+    expect(run(namespaceRequest(enforce('baseline'), enforce('restricted')), cluster).steps).toEqual([])
     expect(
-      run(write(enforce('baseline'), {}), createClusterState(['Pod', unreadable('pods')])).gaps,
+      run(namespaceRequest(enforce('baseline'), {}), createClusterState(['Pod', unreadable('pods')])).gaps,
     ).toHaveLength(1)
   })
 })

@@ -36,7 +36,7 @@ export const podSecurity = defineWritePlugin('PodSecurity', run => {
   const isPod = path?.length === 0
   if (!path || (isPod ? ignoredSubresources.has(subresource) : subresource !== '')) return run.result
   const lookup = findObject(run.cluster, namespaceKind, '', namespace)
-  if (lookup.state === 'unknown') return run.unknown(lookup, { name: namespace })
+  if (lookup.state === 'unknown') return run.markUnknown(lookup, { name: namespace })
   // NamespaceLifecycle has already denied requests for a missing namespace.
   if (lookup.state === 'absent') return run.result
   const policy = readPolicy(objectAt(lookup.object.metadata, 'labels'))

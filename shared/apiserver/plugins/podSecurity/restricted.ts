@@ -5,7 +5,7 @@ import {
   getCapabilities,
   isAllowedSeccompType,
   seccompProfile,
-  seccompType,
+  seccompTypeOf,
 } from './baseline.ts'
 import {
   type Check,
@@ -65,18 +65,18 @@ const restrictedVolumeTypes = [
 
 export const restrictedVolumes: Check = pod => {
   const violators = objectsAt(pod.spec, 'volumes').filter(
-    volume => !allowedVolumeTypes.some(kind => isSet(volume, kind)),
+    volume => !allowedVolumeTypes.some(type => isSet(volume, type)),
   )
   if (violators.length === 0) return null
-  const kinds = new Set(
-    violators.map(volume => restrictedVolumeTypes.find(kind => isSet(volume, kind)) ?? 'unknown'),
+  const types = new Set(
+    violators.map(volume => restrictedVolumeTypes.find(type => isSet(volume, type)) ?? 'unknown'),
   )
   const subject = `${plural('volume', 'volumes', violators.length)} ${joinQuoted(namesOf(violators))}`
   const verb = plural('uses', 'use', violators.length)
-  const noun = plural('restricted volume type', 'restricted volume types', kinds.size)
+  const noun = plural('restricted volume type', 'restricted volume types', types.size)
   return {
     reason: 'restricted volume types',
-    detail: `${subject} ${verb} ${noun} ${joinQuoted(sorted(kinds))}`,
+    detail: `${subject} ${verb} ${noun} ${joinQuoted(sorted(types))}`,
   }
 }
 
@@ -104,8 +104,8 @@ export const runAsUser: Check = pod => {
 
 export const seccompRestricted: Check = pod => {
   const baselineViolation = seccompProfile(pod)
-  if (baselineViolation !== null || isAllowedSeccompType(seccompType(pod.spec))) return baselineViolation
-  const unsetContainers = pod.containers.filter(container => seccompType(container) === null)
+  if (baselineViolation !== null || isAllowedSeccompType(seccompTypeOf(pod.spec))) return baselineViolation
+  const unsetContainers = pod.containers.filter(container => seccompTypeOf(container) === null)
   if (unsetContainers.length === 0) return null
   const subject = `pod or ${formatContainers(namesOf(unsetContainers))}`
   return {

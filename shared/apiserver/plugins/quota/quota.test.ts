@@ -214,8 +214,8 @@ describe('ResourceQuota', () => {
       resourceRequest('apps', 'deployments', {}, { operation: 'UPDATE', subresource: 'status' }),
     ],
   ])('does not count %s', (_, request) => {
-    const all = { pods: '0', 'count/deployments.apps': '0', 'count/events.events.k8s.io': '0' }
-    expect(run(request, quota(all, all)).steps).toEqual([])
+    const zeroCounts = { pods: '0', 'count/deployments.apps': '0', 'count/events.events.k8s.io': '0' }
+    expect(run(request, quota(zeroCounts, zeroCounts)).steps).toEqual([])
   })
 
   it('counts finished pods only toward count/pods', () => {

@@ -42,7 +42,8 @@ export const resourceQuota = defineWritePlugin('ResourceQuota', run => {
   const isNewNamespace = request.operation === 'CREATE' && request.kind.kind === 'Namespace'
   if (request.namespace === '' || isNewNamespace) return run.result
   const evaluator = createEvaluator(request, run.object, run.cluster)
-  if (ignoredResources.has(formatGroupResource(request.resource)) || !evaluator.handles) return run.result
+  if (ignoredResources.has(formatGroupResource(request.resource)) || !evaluator.affectsUsage)
+    return run.result
   const quotas = run
     .list(quotaKind, request.namespace)
     ?.filter(quota => getResourceNames(quota, 'hard').some(evaluator.tracks))
@@ -71,10 +72,10 @@ function checkQuotas(run: PluginRun, quotas: readonly KubeObject[], evaluator: E
     if (error !== null) return run.forbid(error, { name })
     matchingQuotas.push(quota)
   }
-  const usage = evaluator.usage(object)
-  const negative = [...usage].filter(([, quantity]) => quantity.unscaled < 0n).map(([name]) => name)
-  if (negative.length > 0)
-    return run.forbid(`quota usage is negative for resource(s): ${sortNames(negative).join(',')}`)
+  const usage = evaluator.getUsage(object)
+  const negativeNames = [...usage].filter(([, quantity]) => quantity.unscaled < 0n).map(([name]) => name)
+  if (negativeNames.length > 0)
+    return run.forbid(`quota usage is negative for resource(s): ${sortNames(negativeNames).join(',')}`)
   for (const quota of matchingQuotas)
     if (checkQuota(run, quota, getUsageDelta(request, quota, evaluator, usage)).denied) break
   return run.result
@@ -83,12 +84,12 @@ function checkQuotas(run: PluginRun, quotas: readonly KubeObject[], evaluator: E
 /** Returns an error if the object omits required resources or the quota's usage is unknown. */
 function checkConstraints(quota: KubeObject, object: JsonObject, evaluator: Evaluator): string | null {
   const { name } = identityOf(quota)
-  const tracked = getResourceNames(quota, 'hard').filter(evaluator.tracks)
-  const error = evaluator.checkConstraints(tracked, object)
+  const trackedNames = getResourceNames(quota, 'hard').filter(evaluator.tracks)
+  const error = evaluator.checkConstraints(trackedNames, object)
   if (error !== null) return `failed quota: ${name}: ${error}`
   const used = new Set(getResourceNames(quota, 'used'))
-  if (tracked.every(resource => used.has(resource))) return null
-  return `status unknown for quota: ${name}, resources: ${sortNames(tracked).join(',')}`
+  if (trackedNames.every(resource => used.has(resource))) return null
+  return `status unknown for quota: ${name}, resources: ${sortNames(trackedNames).join(',')}`
 }
 
 /** An update is charged only the increase if the old object counted against the same quota. */
@@ -104,15 +105,15 @@ function getUsageDelta(
     request.operation === 'UPDATE' &&
     isStored &&
     readScopes(quota).every(scope => evaluator.inScope(scope, old))
-  const added = wasCharged ? subtractLists(usage, evaluator.usage(old)) : usage
-  return new Map([...added].filter(([, quantity]) => quantity.unscaled !== 0n))
+  const delta = wasCharged ? subtractLists(usage, evaluator.getUsage(old)) : usage
+  return new Map([...delta].filter(([, quantity]) => quantity.unscaled !== 0n))
 }
 
-function checkQuota(run: PluginRun, quota: KubeObject, added: ResourceList): PluginResult {
+function checkQuota(run: PluginRun, quota: KubeObject, delta: ResourceList): PluginResult {
   const { name } = identityOf(quota)
   const status = objectOf(quota.status)
   const [hard, used] = [resourceListAt(status, 'hard'), resourceListAt(status, 'used')]
-  const requested = maskResources(added, hard.keys())
+  const requested = maskResources(delta, hard.keys())
   const newUsage = addLists(used, requested)
   const exceeded = [...requested.keys()].filter(resource => {
     const [total, limit] = [newUsage.get(resource), hard.get(resource)]

@@ -39,7 +39,7 @@ export function readScopes(quota: KubeObject): readonly Scope[] {
 }
 
 /** Whether a pod is in a scope. Source: kubernetes, pkg/quota/v1/evaluator/core/pods.go. */
-export function podInScope(scope: Scope, pod: JsonObject, minor: number): boolean {
+export function isPodInScope(scope: Scope, pod: JsonObject, minor: number): boolean {
   const spec = objectOf(ownValue(pod, 'spec'))
   switch (scope.name) {
     case 'Terminating':
@@ -62,11 +62,11 @@ export function podInScope(scope: Scope, pod: JsonObject, minor: number): boolea
 }
 
 /** VolumeAttributesClass is the only scope that applies to PVCs. */
-export function claimInScope(scope: Scope, claim: JsonObject): boolean {
+export function isPvcInScope(scope: Scope, pvc: JsonObject): boolean {
   if (scope.name !== 'VolumeAttributesClass') return false
-  const status = objectOf(ownValue(claim, 'status'))
+  const status = objectOf(ownValue(pvc, 'status'))
   const names = [
-    textAt(objectOf(ownValue(claim, 'spec')), 'volumeAttributesClassName'),
+    textAt(objectOf(ownValue(pvc, 'spec')), 'volumeAttributesClassName'),
     textAt(status, 'currentVolumeAttributesClassName'),
     textAt(objectOf(ownValue(status, 'modifyVolumeStatus')), 'targetVolumeAttributesClassName'),
   ]

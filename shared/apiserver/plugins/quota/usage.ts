@@ -19,16 +19,16 @@ import {
 import { integerAt } from '../json.ts'
 import { getStorageClassName } from '../plugins/volumes.ts'
 import { formatGroupResource } from '../statuses.ts'
-import { claimInScope, isTerminating, podInScope, type Scope } from './scopes.ts'
+import { isPodInScope, isPvcInScope, isTerminating, type Scope } from './scopes.ts'
 
 /** How objects of a kind count against quotas. Source: kubernetes, pkg/quota/v1/evaluator/core. */
 export interface Evaluator {
   /** Whether the request can change quota usage. */
-  readonly handles: boolean
+  readonly affectsUsage: boolean
   /** Whether this evaluator is responsible for a quota resource name. */
   readonly tracks: (resource: string) => boolean
   readonly inScope: (scope: Scope, object: JsonObject) => boolean
-  readonly usage: (object: JsonObject) => ResourceList
+  readonly getUsage: (object: JsonObject) => ResourceList
   /** Returns an error if containers omit required requests or limits, or null. */
   readonly checkConstraints: (tracked: readonly string[], object: JsonObject) => string | null
 }
@@ -45,10 +45,10 @@ export function createEvaluator(request: TraceRequest, object: JsonObject, clust
   const countName = `count/${formatGroupResource(request.resource)}`
   const names = group === '' && legacyCountResources.has(resource) ? [countName, resource] : [countName]
   return {
-    handles: request.operation === 'CREATE' && request.subresource === '',
+    affectsUsage: request.operation === 'CREATE' && request.subresource === '',
     tracks: name => names.includes(name),
     inScope: () => false,
-    usage: () => new Map(names.map(name => [name, countQuantity(1)])),
+    getUsage: () => new Map(names.map(name => [name, countQuantity(1)])),
     checkConstraints: () => null,
   }
 }
@@ -70,11 +70,11 @@ function createPodEvaluator(request: TraceRequest, object: JsonObject, cluster: 
     request.subresource === '' &&
     isTerminating(object) !== isTerminating(objectOf(request.oldObject))
   return {
-    handles: isCreate || isResize || changesScope,
+    affectsUsage: isCreate || isResize || changesScope,
     tracks: name =>
       podResources.has(name) || /^(requests\.)?hugepages-/.test(name) || isExtendedResource(name),
-    inScope: (scope, pod) => podInScope(scope, pod, cluster.minor),
-    usage: pod => getPodUsage(pod, cluster),
+    inScope: (scope, pod) => isPodInScope(scope, pod, cluster.minor),
+    getUsage: pod => getPodUsage(pod, cluster),
     checkConstraints: (tracked, pod) =>
       hasPodLevelResources(pod, cluster.minor) ? null : checkPodConstraints(tracked, pod),
   }
@@ -85,16 +85,13 @@ const isExtendedResource = (name: string): boolean =>
   name.startsWith('requests.deviceclass.resource.kubernetes.io/') ||
   (name.startsWith('requests.') && name.includes('/') && !name.includes('kubernetes.io/'))
 
-const hasPodLevelResources =
-  (pod: JsonObject, minor: number): boolean => {
-    const resources = objectOf(ownValue(objectOf(ownValue(pod, 'spec')), 'resources'))
-    return (
-      minor >= 34 &&
-      ['requests', 'limits'].some(part =>
-        [...resourceListAt(resources, part).keys()].some(isPodLevelResource),
-      )
-    )
-  }
+const hasPodLevelResources = (pod: JsonObject, minor: number): boolean => {
+  const resources = objectOf(ownValue(objectOf(ownValue(pod, 'spec')), 'resources'))
+  return (
+    minor >= 34 &&
+    ['requests', 'limits'].some(part => [...resourceListAt(resources, part).keys()].some(isPodLevelResource))
+  )
+}
 
 function getPodUsage(pod: JsonObject, { now, minor }: ClusterState): ResourceList {
   const objectCount: ResourceList = new Map([['count/pods', countQuantity(1)]])
@@ -157,11 +154,11 @@ const serviceResources = ['count/services', 'services', 'services.nodeports', 's
 
 function createServiceEvaluator(request: TraceRequest): Evaluator {
   return {
-    handles: request.subresource === '',
+    affectsUsage: request.subresource === '',
     tracks: name => serviceResources.includes(name),
     inScope: () => false,
     checkConstraints: () => null,
-    usage: service => {
+    getUsage: service => {
       const spec = objectOf(ownValue(service, 'spec'))
       const type = textAt(spec, 'type')
       const ports = objectsAt(spec, 'ports')
@@ -189,14 +186,14 @@ const storageClassSuffix = '.storageclass.storage.k8s.io/'
 function createPvcEvaluator(request: TraceRequest): Evaluator {
   return {
     // Status updates can change usage but are never denied.
-    handles: request.subresource === '',
+    affectsUsage: request.subresource === '',
     tracks: name =>
       name === 'count/persistentvolumeclaims' ||
       pvcResources.includes(name) ||
       pvcResources.some(resource => name.endsWith(`${storageClassSuffix}${resource}`)),
-    inScope: claimInScope,
+    inScope: isPvcInScope,
     checkConstraints: () => null,
-    usage: getPvcUsage,
+    getUsage: getPvcUsage,
   }
 }
 

@@ -10,7 +10,7 @@ import { type NamespaceCondition, readSelector } from '#shared/admission/model/s
 import { goJson } from '#shared/apiserver/go/index.ts'
 import { at, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
 import { describeSelector } from '../coverage.ts'
-import { createFact, toSelectorConditions } from '../match.ts'
+import { createField, toSelectorConditions } from '../match.ts'
 import type { CatalogBinding, Outcome } from '../types.ts'
 import { type EngineCluster, findWebhookProblem } from './problems.ts'
 
@@ -51,9 +51,9 @@ export function toCatalogBindings(
     parameter: null,
     resourceRules: policy.checks.length > 1 ? resources : [],
     excludedRules: [],
-    facts: [
-      ...createFact('Parameters', parameters === undefined ? '' : goJson(parameters).slice(0, 2000)),
-      ...createFact('Autogen', formatNameList(rule.autogen, 8)),
+    fields: [
+      ...createField('Parameters', parameters === undefined ? '' : goJson(parameters).slice(0, 2000)),
+      ...createField('Autogen', formatNameList(rule.autogen, 8)),
     ],
     problems: [],
   }
@@ -160,7 +160,7 @@ function withActionOverrides(
       ? ruleOverrides
       : listAt(policy.object, 'spec', 'validationFailureActionOverrides')
   if (binding.namespaces === null) return [binding]
-  const remaining = [...binding.namespaces]
+  const defaultConditions = [...binding.namespaces]
   const overrides = entries.flatMap((entry, index): CatalogBinding[] => {
     const field = `failureActionOverrides[${index}]`
     const conditions = [
@@ -168,10 +168,10 @@ function withActionOverrides(
       ...toSelectorConditions(field, readSelector(at(entry, 'namespaceSelector'))),
     ]
     if (conditions.length === 0) return []
-    const namespaces = [...remaining, ...conditions]
-    remaining.push({ type: 'any', field, alternatives: [conditions], excludes: true })
+    const namespaces = [...defaultConditions, ...conditions]
+    defaultConditions.push({ type: 'any', field, alternatives: [conditions], excludes: true })
     const action = textAt(entry, 'action').toLowerCase() === 'enforce' ? 'Deny' : 'Audit'
     return [{ ...binding, id: `${binding.id}/${index}`, role: 'Override', actions: [action], namespaces }]
   })
-  return [{ ...binding, namespaces: remaining }, ...overrides]
+  return [{ ...binding, namespaces: defaultConditions }, ...overrides]
 }

@@ -51,7 +51,7 @@ export function createEngineCluster(
     listAt(native, 'metadata', 'ownerReferences').map(
       owner => `${textAt(owner, 'kind')}/${textAt(owner, 'name')}/${native.metadata.name}`,
     )
-  const generated = new Set(Object.values(policies).flatMap(itemsOf).flatMap(ownerKeys))
+  const generatedKeys = new Set(Object.values(policies).flatMap(itemsOf).flatMap(ownerKeys))
   return {
     state,
     served,
@@ -74,7 +74,7 @@ export function createEngineCluster(
     isGenerated: policy =>
       policy.generated !== null &&
       (policy.generated.replacesWebhook ||
-        generated.has(`${policy.kind}/${policy.ref.name}/${policy.generated.name}`)),
+        generatedKeys.has(`${policy.kind}/${policy.ref.name}/${policy.generated.name}`)),
   }
 }
 

@@ -24,11 +24,11 @@ import { createEngineCluster } from './problems.ts'
 import { withEnginePolicies } from './source.ts'
 
 function buildRows(
-  parts: readonly string[],
+  manifests: readonly string[],
   overrides: Record<string, ObjectListState> = {},
   isPartial = false,
 ): readonly CatalogPolicy[] {
-  const yaml = documents(...parts)
+  const yaml = documents(...manifests)
   const clusterState = createEngineTestCluster(parseObjects(yaml), overrides)
   const sources = { ...createSources(yaml), served: { ...clusterState.served, isPartial } }
   const cluster = createEngineCluster(
@@ -39,7 +39,7 @@ function buildRows(
   return withEnginePolicies(buildNativeCatalog(sources), cluster, []).policies
 }
 
-function coverage([policy]: readonly CatalogPolicy[], name: string, labels = {}): string {
+function describeCoverage([policy]: readonly CatalogPolicy[], name: string, labels = {}): string {
   const [result] = policy === undefined ? [] : computeCoverage(policy, { name, labels }).results
   return `${result?.state}: ${result?.reason}`
 }
@@ -52,7 +52,7 @@ const config = engineObject(
   "spec: {match: [{excludedNamespaces: [lab], processes: ['*']}]}",
   'namespace: acme',
 )
-const filters = engineObject(
+const kyvernoConfig = engineObject(
   'v1',
   'ConfigMap',
   'kyverno',
@@ -72,33 +72,33 @@ it('shows a template as the policy and its constraints as bindings', () => {
 })
 
 it('gives the reason for each exemption', () => {
-  expect(coverage(buildRows([...gatekeeper, config]), 'shop')).toBe(
+  expect(describeCoverage(buildRows([...gatekeeper, config]), 'shop')).toBe(
     'enforced: The namespace is not excluded.',
   )
-  expect(coverage(buildRows([...gatekeeper, config]), 'lab')).toBe(
+  expect(describeCoverage(buildRows([...gatekeeper, config]), 'lab')).toBe(
     'exempt: Excluded by lab in Gatekeeper’s Config.',
   )
-  expect(coverage(buildRows([validatingPolicy(), kyvernoWebhook(), filters]), 'lab')).toBe(
+  expect(describeCoverage(buildRows([validatingPolicy(), kyvernoWebhook(), kyvernoConfig]), 'lab')).toBe(
     'exempt: Excluded by lab in Kyverno’s resourceFilters.',
   )
-  const selective = gatekeeperWebhook('namespaceSelector: {matchLabels: {checked: always}}')
-  expect(coverage(buildRows([template(), constraint(), selective]), 'shop')).toMatch(
+  const webhookWithSelector = gatekeeperWebhook('namespaceSelector: {matchLabels: {checked: always}}')
+  expect(describeCoverage(buildRows([template(), constraint(), webhookWithSelector]), 'shop')).toMatch(
     /^exempt: The namespaceSelector of webhook/,
   )
-  expect(coverage(buildRows([validatingPolicy()]), 'shop')).toMatch(/^failing: No Kyverno webhook/)
+  expect(describeCoverage(buildRows([validatingPolicy()]), 'shop')).toMatch(/^failing: No Kyverno webhook/)
 })
 
 it.each([
   ['Config', [...gatekeeper, config]],
   ['Labels', gatekeeper],
-  ['ConfigMap', [validatingPolicy(), kyvernoWebhook(), filters]],
+  ['ConfigMap', [validatingPolicy(), kyvernoWebhook(), kyvernoConfig]],
 ])('reports unknown coverage if %s objects are unreadable', (kind, objects) => {
   const rows = buildRows(objects, { [kind]: forbidden })
-  expect(coverage(rows, 'shop')).toMatch(/^unknown/)
+  expect(describeCoverage(rows, 'shop')).toMatch(/^unknown/)
   expect(rows.map(row => getPolicyStatus(row).label)).toEqual(['Unknown'])
 })
 
-const onNamespaces = (match: string): readonly string[] => [
+const gatekeeperOnNamespaces = (match: string): readonly string[] => [
   template(),
   constraint('warn').replace('[ConfigMap]}]', `[Namespace]}], ${match}`),
   gatekeeperWebhook(),
@@ -112,19 +112,21 @@ const kyvernoOnNamespaces = (resources: string, exclude = '{}'): readonly string
 ]
 
 it.each([
-  ['warned warned', onNamespaces('')],
-  ['warned warned', onNamespaces('scope: Cluster')],
-  ['inactive inactive', onNamespaces('scope: Namespaced')],
-  ['warned exempt', onNamespaces('excludedNamespaces: [lab]')],
-  ['warned exempt', onNamespaces('name: sh*')],
-  ['warned exempt', onNamespaces('labelSelector: {matchLabels: {team: shop}}')],
+  ['warned warned', gatekeeperOnNamespaces('')],
+  ['warned warned', gatekeeperOnNamespaces('scope: Cluster')],
+  ['inactive inactive', gatekeeperOnNamespaces('scope: Namespaced')],
+  ['warned exempt', gatekeeperOnNamespaces('excludedNamespaces: [lab]')],
+  ['warned exempt', gatekeeperOnNamespaces('name: sh*')],
+  ['warned exempt', gatekeeperOnNamespaces('labelSelector: {matchLabels: {team: shop}}')],
   ['enforced enforced', kyvernoOnNamespaces('')],
   ['enforced exempt', kyvernoOnNamespaces('selector: {matchLabels: {team: shop}}')],
   ['enforced exempt', kyvernoOnNamespaces('', '{any: [{resources: {names: [lab]}}]}')],
   ['exempt exempt', kyvernoOnNamespaces('namespaceSelector: {matchLabels: {team: shop}}')],
 ])('reports coverage "%s" for the Namespace objects shop and lab (case %#)', (expected, objects) => {
   const rows = buildRows(objects.map(manifest => manifest.replaceAll('configmaps', 'namespaces')))
-  expect(['shop', 'lab'].map(team => coverage(rows, team, { team }).split(':')[0]).join(' ')).toBe(expected)
+  expect(['shop', 'lab'].map(team => describeCoverage(rows, team, { team }).split(':')[0]).join(' ')).toBe(
+    expected,
+  )
 })
 
 it('lists each constraint with its own action and resources', () => {
@@ -146,12 +148,12 @@ it('applies failureActionOverrides', () => {
     'failureAction: Enforce, failureActionOverrides: [{action: Audit, namespaces: [lab]}]',
   )
   const rows = buildRows([policy, kyvernoWebhook('/validate/fail')])
-  expect(coverage(rows, 'shop')).toMatch(/^enforced/)
-  expect(coverage(rows, 'lab')).toMatch(/^audited/)
+  expect(describeCoverage(rows, 'shop')).toMatch(/^enforced/)
+  expect(describeCoverage(rows, 'lab')).toMatch(/^audited/)
 })
 
 it('counts a generated policy once, and lists exceptions', () => {
-  const native = (metadata: string) =>
+  const nativePolicy = (metadata: string) =>
     engineObject(
       'admissionregistration.k8s.io/v1',
       'ValidatingAdmissionPolicy',
@@ -162,12 +164,12 @@ it('counts a generated policy once, and lists exceptions', () => {
   const rows = buildRows([
     validatingPolicy(),
     exception(),
-    native('ownerReferences: [{kind: ValidatingPolicy, name: v}]'),
+    nativePolicy('ownerReferences: [{kind: ValidatingPolicy, name: v}]'),
   ])
   expect(rows).toMatchObject([
     { aliases: ['validating/vpol-v'], related: [{ role: 'Exception' }, { role: 'Generated policy' }] },
   ])
-  expect(buildRows([validatingPolicy(), native('')])).toHaveLength(2)
+  expect(buildRows([validatingPolicy(), nativePolicy('')])).toHaveLength(2)
 })
 
 it('links an expression to its rule', () => {

@@ -11,7 +11,7 @@ import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { goJson } from '#shared/apiserver/go/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { at, listAt, type SourceNote, textAt, timeAt } from '#shared/kube/index.ts'
-import { createFact } from '../match.ts'
+import { createField } from '../match.ts'
 import type { CatalogPolicy, CatalogRule, CatalogSource } from '../types.ts'
 import { getRawRule, toCatalogBindings } from './bindings.ts'
 import { type EngineCluster, findEngineProblems, hasAllConstraints } from './problems.ts'
@@ -85,10 +85,10 @@ function toCatalogPolicy(
       constraints?.length === 0 && {
         fallback: { state: 'inactive', reason: 'The template has no constraints.' },
       }),
-    facts: [
-      ...createFact('Namespace', ref.namespace),
-      ...createFact('Failure policy', policy.failurePolicy ?? ''),
-      ...createFact(
+    fields: [
+      ...createField('Namespace', ref.namespace),
+      ...createField('Failure policy', policy.failurePolicy ?? ''),
+      ...createField(
         'API version',
         `${ref.resource.group}/${ref.resource.version}${policy.isDeprecated ? ' (deprecated)' : ''}`,
       ),

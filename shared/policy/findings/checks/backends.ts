@@ -55,16 +55,16 @@ function createRef(group: string, resource: string, name: string): ObjectRef {
 function checkConversionWebhook(input: CheckInput, object: KubeObject): readonly FindingDraft[] {
   const { name } = identityOf(object)
   const spec = fieldsOf(object.spec)
-  const settings = fieldsOf(spec.conversion)
-  if (stringOf(settings.strategy) !== 'Webhook') return []
-  const webhook = fieldsOf(settings.webhook)
+  const conversion = fieldsOf(spec.conversion)
+  if (stringOf(conversion.strategy) !== 'Webhook') return []
+  const webhook = fieldsOf(conversion.webhook)
   const client = fieldsOf(webhook.clientConfig)
   const versions = listOf(spec.versions).map(item => stringOf(fieldsOf(item).name))
   const backend = toBackend(object, client)
   const consequence = `${name} objects cannot be read or written when they need conversion between API versions (${versions.join(', ')}).`
   const reviewVersions = { value: stringsOf(webhook.conversionReviewVersions), isExplicit: true }
   const target = { ...toWebhookTarget(backend, consequence), reviewVersions }
-  const crd: FindingObject = {
+  const crdRef: FindingObject = {
     kind: 'CustomResourceDefinition',
     ref: createRef('apiextensions.k8s.io', 'customresourcedefinitions', name),
     field: 'spec.conversion.webhook',
@@ -72,9 +72,9 @@ function checkConversionWebhook(input: CheckInput, object: KubeObject): readonly
   // A CRD with one version needs no conversion.
   if (versions.length < 2) return []
   const drafts = [
-    ...checkConnection(input, backend, consequence, crd),
+    ...checkConnection(input, backend, consequence, crdRef),
     ...checkReviewVersions(target, 'ConversionReview').flatMap(
-      problem => toFindingDraft(problem, [crd]) ?? [],
+      problem => toFindingDraft(problem, [crdRef]) ?? [],
     ),
   ]
   const { sources } = input
@@ -89,7 +89,7 @@ function checkConversionWebhook(input: CheckInput, object: KubeObject): readonly
   const verdict = calls && getCallVerdict(calls, /* timeoutSeconds */ 30, sources.now)
   if (verdict?.status !== 'failing' || drafts.some(({ severity }) => severity === 'high')) return drafts
   const evidence = [`Conversion webhook of ${name}: ${verdict.reason}.`]
-  return [...drafts, { id: 'webhook-failing', objects: [crd], evidence }]
+  return [...drafts, { id: 'webhook-failing', objects: [crdRef], evidence }]
 }
 
 function checkApiService(input: CheckInput, object: KubeObject): readonly FindingDraft[] {

@@ -92,12 +92,12 @@ function matchesUpdate(
 
 function checkScale(input: CheckInput, entry: PolicyEntry): readonly FindingDraft[] {
   const { rules } = entry.policy.match
-  const missed = scalableResources.filter(
+  const uncovered = scalableResources.filter(
     item => matchesUpdate(rules, 'apps', item, '') && !matchesUpdate(rules, 'apps', item, 'scale'),
   )
-  if (missed.length === 0 || !policyReadsField(input, entry, 'replicas')) return []
+  if (uncovered.length === 0 || !policyReadsField(input, entry, 'replicas')) return []
   const evidence = [
-    `An expression reads replicas, but the rules do not include ${missed.map(item => `${item}/scale`).join(', ')}.`,
+    `An expression reads replicas, but the rules do not include ${uncovered.map(item => `${item}/scale`).join(', ')}.`,
   ]
   const object = policyRef(entry, 'spec.matchConstraints.resourceRules')
   return [{ id: 'scale-not-covered', objects: [object], evidence }]
@@ -105,8 +105,8 @@ function checkScale(input: CheckInput, entry: PolicyEntry): readonly FindingDraf
 
 function checkEphemeralContainers(input: CheckInput, entry: PolicyEntry): readonly FindingDraft[] {
   const { rules } = entry.policy.match
-  const missed = matchesPodCreation(rules) && !matchesUpdate(rules, '', 'pods', 'ephemeralcontainers')
-  if (!missed || !policyReadsField(input, entry, 'containers')) return []
+  const isUncovered = matchesPodCreation(rules) && !matchesUpdate(rules, '', 'pods', 'ephemeralcontainers')
+  if (!isUncovered || !policyReadsField(input, entry, 'containers')) return []
   const evidence = [
     'An expression reads Pod containers, but the rules do not include pods/ephemeralcontainers.',
   ]

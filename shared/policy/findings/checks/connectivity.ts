@@ -14,7 +14,7 @@ import {
 
 /** Connectivity checks in addition to those in the webhook inventory. */
 export function checkConnectivity(input: CheckInput): readonly FindingDraft[] {
-  const paths = pathsByService(input)
+  const paths = groupPathsByService(input)
   return input.webhooks.webhooks.flatMap(entry => [
     ...checkUrl(entry),
     ...checkServicePath(entry, paths),
@@ -78,14 +78,14 @@ function checkServicePath(
       { id: 'service-path-odd', objects, evidence: [`clientConfig.service.path ${service.path}: ${error}`] },
     ]
   if (service.path !== '' && service.path !== '/') return []
-  const others = [...(paths.get(`${service.namespace}/${service.name}`) ?? [])]
-  if (others.length === 0) return []
-  const message = `This webhook has no clientConfig.service.path. Other webhooks that call Service ${service.namespace}/${service.name} use these paths: ${others.slice(0, 4).join(', ')}.`
+  const otherPaths = [...(paths.get(`${service.namespace}/${service.name}`) ?? [])]
+  if (otherPaths.length === 0) return []
+  const message = `This webhook has no clientConfig.service.path. Other webhooks that call Service ${service.namespace}/${service.name} use these paths: ${otherPaths.slice(0, 4).join(', ')}.`
   return [{ id: 'service-path-odd', severity: 'low', objects, evidence: [message] }]
 }
 
 /** Returns the webhook paths in use for each Service. */
-function pathsByService(input: CheckInput): ReadonlyMap<string, ReadonlySet<string>> {
+function groupPathsByService(input: CheckInput): ReadonlyMap<string, ReadonlySet<string>> {
   const paths = new Map<string, Set<string>>()
   for (const { webhook } of input.webhooks.webhooks) {
     const service = serviceOf(webhook)

@@ -81,13 +81,13 @@ function validateConditions(conditions: readonly { readonly name: string }[]): r
 
 function validateRules(rules: readonly Rule[]): readonly string[] {
   return rules.flatMap((rule, index) => {
-    const parts = [
+    const fields = [
       ['operations', rule.operations],
       ['apiGroups', rule.apiGroups],
       ['apiVersions', rule.apiVersions],
     ] as const
-    const mixedWildcards = parts.filter(([, values]) => values.includes('*') && values.length > 1)
-    const empty = [...parts, ['resources', rule.resources] as const].filter(
+    const mixedWildcards = fields.filter(([, values]) => values.includes('*') && values.length > 1)
+    const emptyFields = [...fields, ['resources', rule.resources] as const].filter(
       ([, values]) => values.length === 0,
     )
     return [
@@ -95,7 +95,7 @@ function validateRules(rules: readonly Rule[]): readonly string[] {
         ([name]) =>
           `The rule at index ${index} combines * with other values in ${name}, which is not allowed.`,
       ),
-      ...empty.map(
+      ...emptyFields.map(
         ([name]) => `The rule at index ${index} has an empty ${name} list. At least one value is required.`,
       ),
     ]

@@ -51,7 +51,7 @@ function listOwners(input: CheckInput): readonly ExpressionOwner[] {
 /** Returns a note for each expression that was too long to analyze. */
 export function getSkippedExpressionNotes(input: CheckInput): readonly string[] {
   return listOwners(input).flatMap(({ name, compiled }) =>
-    compiled.tooLong.map(field => `${field} of ${name} is too long to analyze.`),
+    compiled.skippedFields.map(field => `${field} of ${name} is too long to analyze.`),
   )
 }
 

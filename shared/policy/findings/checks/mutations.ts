@@ -51,7 +51,7 @@ function checkAtomicFields(input: CheckInput, entry: PolicyEntry): readonly Find
   return getMutations(input, entry)
     .filter(({ role }) => role === 'applyConfiguration')
     .flatMap(({ field, compiled }) => {
-      const hits = new Set<string>()
+      const atomicFields = new Set<string>()
       for (const { path } of getAppliedFields(compiled)) {
         for (const { group, resource } of resourcesOf(entry)) {
           const crd = crds.find(item => identityOf(item).name === `${resource}.${group}`) ?? null
@@ -59,13 +59,13 @@ function checkAtomicFields(input: CheckInput, entry: PolicyEntry): readonly Find
           if (crd === null && !isBuiltIn(group, resource)) continue
           const fullCrd = crd && input.sources.loadCrd?.(crd.metadata.name)
           const atomicField = findAtomicField(resource, path, (fullCrd && itemsOf(fullCrd)[0]) ?? crd)
-          if (atomicField !== null) hits.add(`${atomicField} of ${resource}`)
+          if (atomicField !== null) atomicFields.add(`${atomicField} of ${resource}`)
         }
       }
-      if (hits.size === 0) return []
+      if (atomicFields.size === 0) return []
       const severity = entry.policy.failurePolicy.value === 'Ignore' ? 'medium' : 'high'
       const evidence = [
-        `The mutation sets atomic fields, which can only be replaced as a whole: ${[...hits].join(', ')}.`,
+        `The mutation sets atomic fields, which can only be replaced as a whole: ${[...atomicFields].join(', ')}.`,
       ]
       return [{ id: 'mutation-atomic', severity, objects: [policyRef(entry, field)], evidence } as const]
     })
@@ -117,7 +117,7 @@ function checkConflictingWrites(
   input: CheckInput,
   policies: readonly PolicyEntry[],
 ): readonly FindingDraft[] {
-  const writers = new Map<string, FieldWrite[]>()
+  const writesByPath = new Map<string, FieldWrite[]>()
   for (const entry of policies) {
     for (const { role, field, compiled } of getMutations(input, entry)) {
       const targets =
@@ -131,10 +131,10 @@ function checkConflictingWrites(
                 : [{ path: [...path, ...(item === '' ? [] : [item])].join('/'), value }],
             )
       for (const { path, value } of targets)
-        writers.set(path, [...(writers.get(path) ?? []), { entry, field, value }])
+        writesByPath.set(path, [...(writesByPath.get(path) ?? []), { entry, field, value }])
     }
   }
-  return [...writers].flatMap(([path, writes]) => findConflict(path, writes))
+  return [...writesByPath].flatMap(([path, writes]) => findConflict(path, writes))
 }
 
 // A list item's `name` is its merge key, so it does not count as a write.
@@ -178,7 +178,7 @@ function checkMutualReinvocation(input: CheckInput): readonly FindingDraft[] {
   const groups: WebhookEntry[][] = []
   for (const entry of reinvoked) {
     if (!ungrouped.delete(entry)) continue
-    const overlapping = [entry, ...[...ungrouped].filter(other => shareRequests(input, entry, other))]
+    const overlapping = [entry, ...[...ungrouped].filter(other => canOverlap(input, entry, other))]
     for (const other of overlapping) ungrouped.delete(other)
     if (overlapping.length > 1) groups.push(overlapping)
   }
@@ -194,12 +194,12 @@ function checkMutualReinvocation(input: CheckInput): readonly FindingDraft[] {
   }))
 }
 
-function shareRequests(input: CheckInput, a: WebhookEntry, b: WebhookEntry): boolean {
+function canOverlap(input: CheckInput, a: WebhookEntry, b: WebhookEntry): boolean {
   const hasOverlap = a.webhook.rules.some(left => b.webhook.rules.some(right => rulesOverlap(left, right)))
   if (!hasOverlap) return false
-  const objects = [a, b].map(({ webhook }) => webhook.objectSelector)
+  const objectSelectors = [a, b].map(({ webhook }) => webhook.objectSelector)
   // If both have an objectSelector, it is unknown whether any object matches both.
-  if (objects.every(item => !isEmptySelector(item))) return false
+  if (objectSelectors.every(item => !isEmptySelector(item))) return false
   const namespaces = input.sources.namespaces.state === 'known' ? itemsOf(input.sources.namespaces) : []
   const selectors = [a, b].map(({ webhook }) => webhook.namespaceSelector)
   if (namespaces.length === 0) return selectors.some(isEmptySelector)

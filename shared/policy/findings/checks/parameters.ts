@@ -38,7 +38,7 @@ function checkParameterDeadlock(
   lookup: ParamLookup,
 ): readonly FindingDraft[] {
   const { resource, namespace } = lookup
-  const shape = {
+  const request = {
     operation: 'CREATE',
     group: resource.group,
     version: '',
@@ -48,13 +48,13 @@ function checkParameterDeadlock(
   }
   const { match } = policy.policy
   const bindingMatch = entry.binding.match
-  const matches =
-    match.rules.some(rule => ruleMatches(rule, shape)) &&
-    !match.excludeRules.some(rule => ruleMatches(rule, shape)) &&
+  const isMatch =
+    match.rules.some(rule => ruleMatches(rule, request)) &&
+    !match.excludeRules.some(rule => ruleMatches(rule, request)) &&
     (bindingMatch === null ||
-      ((bindingMatch.rules.length === 0 || bindingMatch.rules.some(rule => ruleMatches(rule, shape))) &&
-        !bindingMatch.excludeRules.some(rule => ruleMatches(rule, shape))))
-  if (!matches || policy.policy.matchConditions.length > 0) return []
+      ((bindingMatch.rules.length === 0 || bindingMatch.rules.some(rule => ruleMatches(rule, request))) &&
+        !bindingMatch.excludeRules.some(rule => ruleMatches(rule, request))))
+  if (!isMatch || policy.policy.matchConditions.length > 0) return []
   if (namespace !== '') {
     const labels = getNamespaceLabels(input.sources, namespace)
     const selectors = [match, ...(bindingMatch === null ? [] : [bindingMatch])].map(

@@ -56,19 +56,19 @@ function checkPolicyRules(input: CheckInput, entry: PolicyEntry): readonly Findi
 }
 
 function checkExempt(
-  ruleList: readonly Rule[],
+  rules: readonly Rule[],
   exemptResources: ReadonlyMap<string, readonly string[]>,
   object: FindingObject,
   subject: string,
 ): readonly FindingDraft[] {
-  const listedExempt = ruleList.flatMap(rule =>
+  const listedExempt = rules.flatMap(rule =>
     rule.apiGroups.flatMap(group => {
-      const kinds = exemptResources.get(group) ?? []
-      return rule.resources.filter(resource => kinds.includes(resource.split('/')[0] ?? ''))
+      const exemptNames = exemptResources.get(group) ?? []
+      return rule.resources.filter(resource => exemptNames.includes(resource.split('/')[0] ?? ''))
     }),
   )
   if (listedExempt.length === 0) return []
-  const isAllExempt = ruleList.every(rule =>
+  const isAllExempt = rules.every(rule =>
     rule.apiGroups.every(group =>
       rule.resources.every(resource =>
         (exemptResources.get(group) ?? []).includes(resource.split('/')[0] ?? ''),
@@ -82,20 +82,20 @@ function checkExempt(
   return [{ id: 'rules-exempt', severity: isAllExempt ? 'high' : 'medium', objects: [object], evidence }]
 }
 
-function checkDeleteRules(ruleList: readonly Rule[], object: FindingObject): readonly FindingDraft[] {
-  if (!ruleList.some(rule => rule.operations.includes('DELETE'))) return []
+function checkDeleteRules(rules: readonly Rule[], object: FindingObject): readonly FindingDraft[] {
+  if (!rules.some(rule => rule.operations.includes('DELETE'))) return []
   const evidence = ['A rule lists DELETE, but mutating policies never run on DELETE.']
   return [{ id: 'rules-exempt', objects: [object], evidence, discriminator: 'DELETE' }]
 }
 
 function checkRedundant(
-  ruleList: readonly Rule[],
+  rules: readonly Rule[],
   object: FindingObject,
   path: readonly (string | number)[],
   target: KubeObject | null,
 ): readonly FindingDraft[] {
-  return ruleList.flatMap((rule, index) => {
-    const coveringIndex = ruleList.findIndex(
+  return rules.flatMap((rule, index) => {
+    const coveringIndex = rules.findIndex(
       (other, otherIndex) =>
         otherIndex !== index && covers(other, rule) && (otherIndex < index || !covers(rule, other)),
     )
@@ -117,11 +117,11 @@ function checkRedundant(
 }
 
 function checkConnect(
-  ruleList: readonly Rule[],
+  rules: readonly Rule[],
   selectsAll: boolean,
   object: FindingObject,
 ): readonly FindingDraft[] {
-  const index = ruleList.findIndex(rule => rule.operations.includes('CONNECT'))
+  const index = rules.findIndex(rule => rule.operations.includes('CONNECT'))
   if (selectsAll || index < 0) return []
   const evidence = [`${object.field}[${index}] lists CONNECT, and objectSelector is not empty.`]
   return [
@@ -131,7 +131,7 @@ function checkConnect(
 
 function checkNamespaceMatch(entry: WebhookEntry): readonly FindingDraft[] {
   const { reach } = entry
-  if (reach.namespaces === null || reach.namespaces.length > 0 || reach.clusterScopedKinds) return []
+  if (reach.namespaces === null || reach.namespaces.length > 0 || reach.hasClusterKinds) return []
   const evidence = [`No existing namespace matches the namespaceSelector (${reach.scopeSummary}).`]
   return [{ id: 'reaches-nothing', objects: [webhookRef(entry, 'namespaceSelector')], evidence }]
 }
@@ -145,19 +145,23 @@ function checkFullyExcluded(entry: PolicyEntry): readonly FindingDraft[] {
     {
       id: 'rules-excluded',
       objects: [object],
-      evidence: [`resourceRules matches ${entry.matches}, but excludeResourceRules excludes all of them.`],
+      evidence: [
+        `resourceRules matches ${entry.ruleSummary}, but excludeResourceRules excludes all of them.`,
+      ],
     },
   ]
 }
 
 function checkBindingRules(input: CheckInput, entry: BindingEntry): readonly FindingDraft[] {
   const policy = input.policyOf(entry)
-  const ruleList = entry.binding.match?.rules ?? []
-  if (policy === null || ruleList.length === 0) return []
+  const rules = entry.binding.match?.rules ?? []
+  if (policy === null || rules.length === 0) return []
   const policyRules = policy.policy.match.rules
-  if (policyRules.length === 0 || policyRules.some(rule => ruleList.some(other => rulesOverlap(rule, other))))
+  if (policyRules.length === 0 || policyRules.some(rule => rules.some(other => rulesOverlap(rule, other))))
     return []
   const objects = [bindingRef(entry, 'spec.matchResources.resourceRules'), policyRef(policy)]
-  const evidence = [`The policy matches ${policy.matches}, but the binding selects ${entry.scopeSummary}.`]
+  const evidence = [
+    `The policy matches ${policy.ruleSummary}, but the binding selects ${entry.scopeSummary}.`,
+  ]
   return [{ id: 'rules-disjoint', objects, evidence }]
 }

@@ -6,28 +6,30 @@ import { type CheckInput, type FindingDraft, failsClosed, policyKind } from '../
 const costLimit = 1_000_000
 
 /** Reports the errors and high costs seen when evaluating expressions against existing objects. */
-export function checkTrials(input: CheckInput): readonly FindingDraft[] {
-  return input.sources.trials.flatMap((trial): readonly FindingDraft[] => {
+export function checkSampleRuns(input: CheckInput): readonly FindingDraft[] {
+  return input.sources.sampleRuns.flatMap((sampleRun): readonly FindingDraft[] => {
     const drafts: FindingDraft[] = []
-    if (trial.example !== null) {
-      const { object, message } = trial.example
+    if (sampleRun.example !== null) {
+      const { object, message } = sampleRun.example
       drafts.push({
         id: 'expression-fails',
         severity:
-          trial.failed === trial.evaluated && deniesOnError(input, trial.expression) ? 'high' : 'medium',
-        objects: [trial.expression, object],
+          sampleRun.failedCount === sampleRun.evaluatedCount && deniesOnError(input, sampleRun.expression)
+            ? 'high'
+            : 'medium',
+        objects: [sampleRun.expression, object],
         evidence: [
-          `The expression failed on ${trial.failed} of ${pluralize(trial.evaluated, 'object')}. Each object was evaluated as is, in a simulated ${trial.operation} request.`,
+          `The expression failed on ${sampleRun.failedCount} of ${pluralize(sampleRun.evaluatedCount, 'object')}. Each object was evaluated as is, in a simulated ${sampleRun.operation} request.`,
           `${formatObject(object)}: ${message}`,
         ],
       })
     }
-    if (trial.highestCost > costLimit / 2 && trial.costliest !== null)
+    if (sampleRun.highestCost > costLimit / 2 && sampleRun.costliestObject !== null)
       drafts.push({
         id: 'cost-near-limit',
-        objects: [trial.expression, trial.costliest],
+        objects: [sampleRun.expression, sampleRun.costliestObject],
         evidence: [
-          `Evaluation on ${formatObject(trial.costliest)} has a CEL cost of ${trial.highestCost.toLocaleString('en')}. The limit is ${costLimit.toLocaleString('en')}.`,
+          `Evaluation on ${formatObject(sampleRun.costliestObject)} has a CEL cost of ${sampleRun.highestCost.toLocaleString('en')}. The limit is ${costLimit.toLocaleString('en')}.`,
         ],
       })
     return drafts

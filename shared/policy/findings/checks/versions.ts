@@ -87,8 +87,8 @@ function findPartialCoverage(rules: readonly Rule[], served: ServedResources): r
   })
 }
 
-function formatVersions(group: string, list: readonly string[], resource: string): string {
-  return `${list.map(version => (group === '' ? version : `${group}/${version}`)).join(', ')} ${resource}`
+function formatVersions(group: string, versions: readonly string[], resource: string): string {
+  return `${versions.map(version => (group === '' ? version : `${group}/${version}`)).join(', ')} ${resource}`
 }
 
 function checkExactMatch(
@@ -98,9 +98,9 @@ function checkExactMatch(
   target: KubeObject | null,
   operations: readonly FixOperation[],
 ): readonly FindingDraft[] {
-  const partial = findPartialCoverage(rules, served)
-  if (partial.length === 0) return []
-  const evidence = partial.map(
+  const partialCoverage = findPartialCoverage(rules, served)
+  if (partialCoverage.length === 0) return []
+  const evidence = partialCoverage.map(
     ({ group, resource, listed, unlisted }) =>
       `The rules list ${formatVersions(group, listed, resource)}. Requests for ${formatVersions(group, unlisted, resource)} do not match.`,
   )
@@ -112,9 +112,11 @@ function checkPreferredVersion(
   served: ServedResources,
   object: FindingObject,
 ): readonly FindingDraft[] {
-  const older = findPartialCoverage(rules, served).filter(item => item.unlisted.includes(item.preferred))
-  if (older.length === 0) return []
-  const evidence = older.map(
+  const missingPreferred = findPartialCoverage(rules, served).filter(item =>
+    item.unlisted.includes(item.preferred),
+  )
+  if (missingPreferred.length === 0) return []
+  const evidence = missingPreferred.map(
     ({ group, resource, listed, preferred }) =>
       `The rules list ${formatVersions(group, listed, resource)}, but the preferred API version is ${preferred}.`,
   )

@@ -18,7 +18,7 @@ import type { SnapshotStore } from '../../store/index.ts'
 import { atVersion } from '../list.ts'
 
 interface DiscoveryCache {
-  readonly tag: string
+  readonly crdRevision: string
   readonly served: ServedResources
   /** Keyed by group and kind, with the preferred version first. */
   readonly byKind: ReadonlyMap<string, readonly ServedResource[]>
@@ -87,8 +87,8 @@ export class ClusterStateProvider {
   }
 
   #getDiscovery(): DiscoveryCache {
-    const tag = this.#catalog.crdRevision
-    if (this.#discovery?.tag === tag) return this.#discovery
+    const crdRevision = this.#catalog.crdRevision
+    if (this.#discovery?.crdRevision === crdRevision) return this.#discovery
     const resources: ResourceInfo[] = []
     const byKind = new Map<string, ServedResource[]>()
     for (const { metadata, versions } of this.#catalog.groups) {
@@ -104,7 +104,7 @@ export class ClusterStateProvider {
           byKind.set(key, [...(byKind.get(key) ?? []), served])
         }
     }
-    this.#discovery = { tag, byKind, served: { resources, failedGroups: new Set() } }
+    this.#discovery = { crdRevision, byKind, served: { resources, failedGroups: new Set() } }
     this.#documents.clear()
     return this.#discovery
   }

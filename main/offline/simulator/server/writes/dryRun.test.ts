@@ -195,7 +195,14 @@ describe('invalid requests', () => {
     ['a number', 'POST', `${shop}/configmaps`, '7', {}, 400],
     ['an empty body', 'POST', `${shop}/configmaps`, '', {}, 400],
     ['invalid metadata', 'POST', `${shop}/configmaps`, { metadata: 7 }, {}, 400],
-    ['deeply nested JSON', 'POST', `${shop}/configmaps`, `${'['.repeat(20_000)}${']'.repeat(20_000)}`, {}, 400],
+    [
+      'deeply nested JSON',
+      'POST',
+      `${shop}/configmaps`,
+      `${'['.repeat(20_000)}${']'.repeat(20_000)}`,
+      {},
+      400,
+    ],
     ['an oversized body', 'POST', `${shop}/configmaps`, `"${'x'.repeat(3 * 1024 * 1024)}"`, {}, 413],
     ['an unknown media type', 'POST', `${shop}/configmaps`, 'x', csvHeaders, 415],
     ['an unknown kind', 'POST', `${shop}/unknowns`, configMap('x'), {}, 404],
@@ -345,12 +352,12 @@ describe('authorization', () => {
     const attributes = {
       resourceAttributes: { verb: 'patch', group: 'apps', resource: 'deployments', namespace: 'shop' },
     }
-    const allowed = async (response: Promise<ParsedResponse>) =>
+    const isAllowed = async (response: Promise<ParsedResponse>) =>
       ((await response).body.status as { allowed: boolean }).allowed
-    expect(await allowed(review('selfsubjectaccessreviews', attributes))).toBe(true)
-    expect(await allowed(review('selfsubjectaccessreviews', attributes, impersonate('ada')))).toBe(false)
+    expect(await isAllowed(review('selfsubjectaccessreviews', attributes))).toBe(true)
+    expect(await isAllowed(review('selfsubjectaccessreviews', attributes, impersonate('ada')))).toBe(false)
     expect(
-      await allowed(
+      await isAllowed(
         review('subjectaccessreviews', { ...attributes, user: 'ada', groups: ['shop-developers'] }),
       ),
     ).toBe(true)

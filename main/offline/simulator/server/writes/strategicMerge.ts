@@ -121,9 +121,9 @@ function unknownDirective(directive: unknown): Error {
 
 /** Drops the fields that `$retainKeys` does not list. */
 function applyRetainKeys(original: JsonObject, patch: JsonObject): JsonObject {
-  const keep = ownValue(patch, '$retainKeys')
-  if (!Array.isArray(keep)) return original
-  return Object.fromEntries(Object.entries(original).filter(([name]) => keep.includes(name)))
+  const retainKeys = ownValue(patch, '$retainKeys')
+  if (!Array.isArray(retainKeys)) return original
+  return Object.fromEntries(Object.entries(original).filter(([name]) => retainKeys.includes(name)))
 }
 
 function withoutDirectives(patch: JsonObject): JsonObject {
@@ -134,15 +134,15 @@ function withoutDirectives(patch: JsonObject): JsonObject {
 function applyElementOrder(elements: readonly Json[], order: readonly Json[], key: string): readonly Json[] {
   const keyOf = (element: Json): unknown => (isMapping(element) ? ownValue(element, key) : element)
   const rankOf = (element: Json): number => order.findIndex(item => isEqual(keyOf(item), keyOf(element)))
-  let next = Number.POSITIVE_INFINITY
+  let nextRank = Number.POSITIVE_INFINITY
   const ranked = elements.map(element => ({ element, rank: rankOf(element) }))
   const ranks: number[] = []
   for (const { rank } of ranked.toReversed()) {
-    if (rank >= 0) next = rank
-    ranks.unshift(rank >= 0 ? rank : next - 0.5)
+    if (rank >= 0) nextRank = rank
+    ranks.unshift(rank >= 0 ? rank : nextRank - 0.5)
   }
   return ranked
-    .map(({ element }, index) => ({ element, rank: ranks[index] ?? next, index }))
+    .map(({ element }, index) => ({ element, rank: ranks[index] ?? nextRank, index }))
     .sort((a, b) => (a.rank === b.rank ? a.index - b.index : a.rank < b.rank ? -1 : 1))
     .map(({ element }) => element)
 }

@@ -231,8 +231,8 @@ export class WriteHandler {
       if (resource.isCustom) requireResourceVersion(resource, route.name, fieldsOf(object.metadata))
       return this.#replace(context, stored, object)
     }
-    const isNew = route.subresource === '' && createsOnUpdate(resource)
-    if (!isNew) throw objectNotFound(resource, route.name)
+    const canCreate = route.subresource === '' && createsOnUpdate(resource)
+    if (!canCreate) throw objectNotFound(resource, route.name)
     return this.#create(context, withName(object, route.name))
   }
 

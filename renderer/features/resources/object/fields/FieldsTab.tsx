@@ -13,7 +13,7 @@ import {
 import { type KubeObject, visibleText } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from '../Object.module.css'
-import fields from './Fields.module.css'
+import fieldStyles from './Fields.module.css'
 import { getFieldOwnership, type ManagerEntry, managerName, type SharedField } from './ownership.ts'
 
 /** The number of paths listed per manager before "Show all". */
@@ -39,8 +39,10 @@ export function FieldsTab({ object }: { readonly object: KubeObject }) {
         <span className="hint-text">{formatManagerCount(entries)}</span>
       </div>
       <ScrollGroup className={styles.scrollArea} aria-label="Managers and their fields">
-        <div className={fields.columns}>
-          <SharedFields shared={shared.filter(field => matches(filter, field.path, ...field.managers))} />
+        <div className={fieldStyles.columns}>
+          <SharedFields
+            shared={shared.filter(field => matchesFilter(filter, field.path, ...field.managers))}
+          />
           {entries.map(entry => (
             <Manager key={entry.key} entry={entry} filter={filter} />
           ))}
@@ -50,7 +52,7 @@ export function FieldsTab({ object }: { readonly object: KubeObject }) {
   )
 }
 
-function matches(filter: string, ...texts: readonly string[]): boolean {
+function matchesFilter(filter: string, ...texts: readonly string[]): boolean {
   return texts.some(text => text.toLowerCase().includes(filter.toLowerCase()))
 }
 
@@ -89,9 +91,9 @@ function SharedFields({ shared }: { readonly shared: readonly SharedField[] }) {
 function Manager({ entry, filter }: { readonly entry: ManagerEntry; readonly filter: string }) {
   const [isExpanded, setIsExpanded] = useState(false)
   const { owner } = entry
-  const matching = matches(filter, owner.manager)
+  const matching = matchesFilter(filter, owner.manager)
     ? entry.paths
-    : entry.paths.filter(path => matches(filter, path))
+    : entry.paths.filter(path => matchesFilter(filter, path))
   if (matching.length === 0) return null
   const visible = isExpanded ? matching : matching.slice(0, initialPathCount)
   return (
@@ -110,7 +112,7 @@ function Manager({ entry, filter }: { readonly entry: ManagerEntry; readonly fil
         </span>
       }
     >
-      <ul className={fields.paths}>
+      <ul className={fieldStyles.paths}>
         {visible.map(path => (
           <li key={path}>
             <PathText path={path} />

@@ -27,23 +27,23 @@ export interface FieldOwnership {
 
 /** Summarizes an object's managedFields for display. */
 export function getFieldOwnership(object: KubeObject): FieldOwnership {
-  const owned = readOwnedFields(object)
-  const entries = owned
+  const ownedFields = readOwnedFields(object)
+  const entries = ownedFields
     .map(({ owner, paths }, index) => ({
       key: `${index} ${owner.manager}`,
       owner,
       paths: getLeafPaths(paths).map(formatPath),
     }))
     .sort((a, b) => (b.owner.time ?? 0) - (a.owner.time ?? 0))
-  const managers = new Map<string, Set<string>>()
+  const managersByPath = new Map<string, Set<string>>()
   for (const { owner, paths } of entries) {
     for (const path of paths) {
-      const names = managers.get(path) ?? new Set()
+      const names = managersByPath.get(path) ?? new Set()
       names.add(managerName(owner))
-      managers.set(path, names)
+      managersByPath.set(path, names)
     }
   }
-  const shared = [...managers]
+  const shared = [...managersByPath]
     .filter(([, names]) => names.size > 1)
     .map(([path, names]) => ({ path, managers: [...names] }))
   return { entries, shared }

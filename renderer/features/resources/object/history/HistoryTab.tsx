@@ -86,7 +86,7 @@ function Comparison({ before, after, newestId }: ComparisonProps) {
   return (
     <div className="pane">
       <div className={styles.toolbar}>
-        <span className="hint-text">{result === null ? '' : formatChangeCount(result.changes)}</span>
+        <span className="hint-text">{result === null ? '' : formatChangeCount(result.changeCount)}</span>
         {isTemplate && <span className="hint-text">Pod template only</span>}
         <span className="spacer" />
         {!isTemplate && (

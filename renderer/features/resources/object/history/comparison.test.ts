@@ -38,7 +38,7 @@ describe('compareRevisions', () => {
       { revision: revision('object'), object: deployment('a:2', 7) },
       options,
     )
-    expect(result.changes).toBe(1)
+    expect(result.changeCount).toBe(1)
     expect(result.rows.filter(row => row.kind === 'changed')).toHaveLength(1)
   })
 
@@ -47,7 +47,7 @@ describe('compareRevisions', () => {
       { revision: revision('object'), object: deployment('a:1', 1, { status: { replicas: 0 } }) },
       { revision: revision('object'), object: deployment('a:1', 1, { status: { replicas: 1 } }) },
     ] as const
-    expect(compareRevisions(...pair, options).changes).toBe(0)
-    expect(compareRevisions(...pair, { ...options, withoutServerFields: false }).changes).toBe(1)
+    expect(compareRevisions(...pair, options).changeCount).toBe(0)
+    expect(compareRevisions(...pair, { ...options, withoutServerFields: false }).changeCount).toBe(1)
   })
 })

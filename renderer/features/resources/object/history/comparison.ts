@@ -21,7 +21,7 @@ export interface ComparisonOptions {
 
 export interface Comparison {
   readonly rows: readonly DiffRow[]
-  readonly changes: number
+  readonly changeCount: number
 }
 
 /** Diffs two revisions. If either is only a Pod template, only the templates are compared. */
@@ -39,8 +39,8 @@ export function compareRevisions(
   const defaults: { defaults?: readonly DefaultRule[] } = options.withoutDefaults
     ? { defaults: getDefaultRules(after.object.kind) }
     : {}
-  const node = compare(earlier, later, { shape: options.shape, ...defaults })
-  return { rows: diffLines(node), changes: listChanges(node).length }
+  const diff = compare(earlier, later, { shape: options.shape, ...defaults })
+  return { rows: diffLines(diff), changeCount: listChanges(diff).length }
 }
 
 /** Extracts `spec.template`, without its `creationTimestamp`. */

@@ -8,8 +8,8 @@ import { kinds } from '#shared/kinds/index.ts'
 import { type Fields, textAt } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
-import { FactList } from './FactView.tsx'
-import { chip, code, optionalLink, text, toFacts } from './fact.ts'
+import { FieldList } from './FactView.tsx'
+import { chip, code, optionalLink, text, toFields } from './fact.ts'
 
 interface BackendSectionProps {
   readonly title: string
@@ -30,7 +30,7 @@ export function BackendSection({ title, client }: BackendSectionProps): ReactNod
       </Section>
     )
   const { address, endpoint, certificate, certificates, problems } = value
-  const facts = toFacts({
+  const fields = toFields({
     Address: address === '' ? null : code(address),
     Service: optionalLink(kinds.service, textAt(service, 'namespace'), textAt(service, 'name')),
     Endpoints:
@@ -52,7 +52,7 @@ export function BackendSection({ title, client }: BackendSectionProps): ReactNod
         <Banner key={title} tone={toneOfFinding(finding)}>{`${title}. ${detail}`}</Banner>
       ))}
       <div className={styles.facts}>
-        <FactList facts={facts} />
+        <FieldList fields={fields} />
       </div>
     </Section>
   )

@@ -9,16 +9,16 @@ import { useSubject } from '../subject.ts'
 const maxProblems = 5
 
 /** The problems that this object causes for others. A Namespace shows all problems in it. */
-export function CausedProblems({ shownId }: { readonly shownId: string | undefined }): ReactNode {
+export function CausedProblems({ excludeId }: { readonly excludeId: string | undefined }): ReactNode {
   const { context, ref, object } = useSubject()
-  const ownKey = objectKey({ kind: object.kind, namespace: ref.namespace, name: ref.name, ref })
+  const subjectKey = objectKey({ kind: object.kind, namespace: ref.namespace, name: ref.name, ref })
   const isNamespace = ref.resource.group === '' && ref.resource.resource === 'namespaces'
   const isRelevant = (problem: ClusterProblem): boolean =>
-    problem.id !== shownId &&
+    problem.id !== excludeId &&
     (isNamespace
       ? affectsNamespace(problem, ref.name)
-      : problem.chain.some(linked => objectKey(linked) === ownKey) &&
-        problem.affected.some(linked => objectKey(linked) !== ownKey))
+      : problem.chain.some(other => objectKey(other) === subjectKey) &&
+        problem.affected.some(other => objectKey(other) !== subjectKey))
   // List cluster-wide problems last.
   const problems = (useProblems(context)?.problems ?? [])
     .filter(isRelevant)

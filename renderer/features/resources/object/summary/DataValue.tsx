@@ -15,18 +15,18 @@ export function DataValue({ entry }: { readonly entry: DataEntry }) {
 
 function MaskedValue({ entry }: { readonly entry: DataEntry }) {
   const { context, ref } = useSubject()
-  const [base64, setBase64] = useState<{ readonly mask: string; readonly value: string } | null>(null)
+  const [secret, setSecret] = useState<{ readonly mask: string; readonly value: string } | null>(null)
   const { run, error } = useAction()
   const reveal = async () =>
-    setBase64({
+    setSecret({
       mask: entry.text,
       value: await engine.call('objects.reveal', { context, ref, key: entry.key }),
     })
   // Hide a revealed value again if it has changed on the server.
-  if (base64 !== null && base64.mask === entry.text)
+  if (secret !== null && secret.mask === entry.text)
     return (
-      <Base64Value name={entry.key} base64={base64.value}>
-        <Button onPress={() => setBase64(null)}>Hide</Button>
+      <Base64Value name={entry.key} base64={secret.value}>
+        <Button onPress={() => setSecret(null)}>Hide</Button>
       </Base64Value>
     )
   return (

@@ -11,38 +11,38 @@ import {
 import styles from '../Object.module.css'
 import { ObjectLink } from '../ObjectLink.tsx'
 import { useSubject } from '../subject.ts'
-import type { Fact, FactPart, FactTable } from './fact.ts'
+import type { Field, FieldPart, SummaryTable } from './fact.ts'
 
-export function FactList({ facts }: { readonly facts: readonly Fact[] }) {
+export function FieldList({ fields }: { readonly fields: readonly Field[] }) {
   return (
     <DefinitionList
-      items={facts.map(({ term, parts }) => ({ term, description: <Parts parts={parts} /> }))}
+      items={fields.map(({ term, parts }) => ({ term, description: <Parts parts={parts} /> }))}
     />
   )
 }
 
-interface FactTableProps {
-  readonly table: FactTable
+interface TableProps {
+  readonly table: SummaryTable
   /** Shown after the title. */
   readonly actions?: ReactNode
 }
 
-export function FactTableView({ table, actions }: FactTableProps) {
+export function TableView({ table, actions }: TableProps) {
   if (table.rows.length === 0) return null
   return (
     <Section title={table.title} aside={table.rows.length} actions={actions}>
-      <FactGrid table={table} />
+      <FieldGrid table={table} />
     </Section>
   )
 }
 
-const rowsPerPage = 50
+const initialRowCount = 50
 
 /** A table without a heading. Columns that are empty in every row are left out. */
-export function FactGrid({ table }: { readonly table: FactTable }): ReactNode {
-  const [limit, setLimit] = useState(rowsPerPage)
+export function FieldGrid({ table }: { readonly table: SummaryTable }): ReactNode {
+  const [limit, setLimit] = useState(initialRowCount)
   const columns = [...table.columns.entries()].filter(([index]) => table.rows.some(row => row[index]?.length))
-  const hidden = table.rows.length - limit
+  const hiddenCount = table.rows.length - limit
   return (
     <ScrollGroup className={styles.tableContainer} aria-label={table.title}>
       <DataTable
@@ -52,12 +52,12 @@ export function FactGrid({ table }: { readonly table: FactTable }): ReactNode {
         columns={columns.map(([index, title]) => ({
           title,
           className: getColumnClass(title),
-          cell: (row: FactTable['rows'][number]) => <Parts parts={row[index] ?? []} />,
+          cell: (row: SummaryTable['rows'][number]) => <Parts parts={row[index] ?? []} />,
         }))}
       />
-      {hidden > 0 && (
+      {hiddenCount > 0 && (
         <Button variant="quiet" onPress={() => setLimit(limit * 4)}>
-          {`Show more (${hidden.toLocaleString()} hidden)`}
+          {`Show more (${hiddenCount.toLocaleString()} hidden)`}
         </Button>
       )}
     </ScrollGroup>
@@ -70,7 +70,7 @@ function getColumnClass(column: string): string {
   return column === 'Image' ? (styles.wrapAnywhere ?? '') : ''
 }
 
-function Parts({ parts }: { readonly parts: readonly FactPart[] }) {
+function Parts({ parts }: { readonly parts: readonly FieldPart[] }) {
   return (
     <span className={styles.parts}>
       {parts.map((part, index) => (
@@ -81,7 +81,7 @@ function Parts({ parts }: { readonly parts: readonly FactPart[] }) {
   )
 }
 
-function Part({ part }: { readonly part: FactPart }) {
+function Part({ part }: { readonly part: FieldPart }) {
   switch (part.type) {
     case 'text':
       return <span>{part.text}</span>
@@ -104,6 +104,6 @@ function Part({ part }: { readonly part: FactPart }) {
   }
 }
 
-function ViewLink({ text, getUrl }: Omit<Extract<FactPart, { type: 'view' }>, 'type'>): ReactNode {
+function ViewLink({ text, getUrl }: Omit<Extract<FieldPart, { type: 'view' }>, 'type'>): ReactNode {
   return <a href={getUrl(useSubject().context)}>{text}</a>
 }

@@ -7,7 +7,7 @@ import { fieldsOf, isSet } from '#shared/kube/index.ts'
 import { useSubject } from '../subject.ts'
 import { BackendSection } from './BackendSection.tsx'
 import { CrdSections } from './definition/CrdSections.tsx'
-import { FactTableView } from './FactView.tsx'
+import { TableView } from './FactView.tsx'
 import { NamespaceSections } from './NamespaceSections.tsx'
 import { buildHealthTable, isWebhookConfiguration } from './webhookHealth.ts'
 
@@ -38,7 +38,7 @@ export function WebhookHealth() {
   const statuses = useWebhookStatuses(context)
   if (value === null) return null
   return (
-    <FactTableView
+    <TableView
       table={buildHealthTable(value.webhooks, ref, statuses)}
       actions={<a href={addressOf.webhooks(context)}>All webhooks</a>}
     />

@@ -30,13 +30,13 @@ export function LabelList({ title, values }: LabelListProps) {
 
 function Label({ name, value }: { readonly name: string; readonly value: string }) {
   const [isOpen, setIsOpen] = useState(false)
-  const isFolded = name === lastApplied && value !== ''
-  const isLong = isFolded || value.length > maxCollapsedLength
+  const startsHidden = name === lastApplied && value !== ''
+  const isLong = startsHidden || value.length > maxCollapsedLength
   const displayValue = isLong && !isOpen ? `${value.slice(0, maxCollapsedLength)}…` : value
   return (
     <li className={styles.label}>
       <span className="secondary-text break-anywhere">{name}</span>
-      {(isOpen || !isFolded) && (
+      {(isOpen || !startsHidden) && (
         <span className={styles.labelValue} data-long={isLong || undefined}>
           {displayValue === '' ? <i className="hint-text">empty</i> : displayValue}
         </span>

@@ -6,8 +6,8 @@ import type { ObjectRef, Resource } from '#shared/kube/index.ts'
 import { FeatureSlots } from '../../featureSlots.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
-import { FactGrid, FactList } from './FactView.tsx'
-import type { Facts } from './fact.ts'
+import { FieldGrid, FieldList } from './FactView.tsx'
+import type { Summary } from './fact.ts'
 import { summarizeLimitRange, summarizeQuota } from './namespace.ts'
 import { summarizeNetworkPolicy } from './networkPolicy.ts'
 import { useObjectList } from './useObjectList.ts'
@@ -18,7 +18,7 @@ const maxObjects = 8
 interface KindSectionProps {
   readonly title: string
   readonly resource: Resource
-  readonly empty: string
+  readonly emptyText: string
   readonly summarize: typeof summarizeQuota
 }
 
@@ -26,20 +26,20 @@ const sections: readonly KindSectionProps[] = [
   {
     title: 'ResourceQuotas',
     resource: { group: '', version: 'v1', resource: 'resourcequotas' },
-    empty: 'None',
+    emptyText: 'None',
     summarize: summarizeQuota,
   },
   {
     title: 'LimitRanges',
     resource: { group: '', version: 'v1', resource: 'limitranges' },
-    empty: 'None',
+    emptyText: 'None',
     summarize: summarizeLimitRange,
   },
   {
     title: 'NetworkPolicies',
     resource: { group: 'networking.k8s.io', version: 'v1', resource: 'networkpolicies' },
-    empty: 'None. No NetworkPolicy restricts the Pods in this namespace.',
-    summarize: (policy): Facts => ({ ...summarizeNetworkPolicy(policy), tables: [] }),
+    emptyText: 'None. No NetworkPolicy restricts the Pods in this namespace.',
+    summarize: (policy): Summary => ({ ...summarizeNetworkPolicy(policy), tables: [] }),
   },
 ]
 
@@ -59,7 +59,7 @@ export function NamespaceSections(): ReactNode {
   )
 }
 
-function KindSection({ title, resource, empty, summarize }: KindSectionProps): ReactNode {
+function KindSection({ title, resource, emptyText, summarize }: KindSectionProps): ReactNode {
   const { context, ref } = useSubject()
   const { rows, total, gap } = useObjectList(resource, ref.name)
   const allLink = <a href={addressOf.list(context, resource, { namespaces: [ref.name] })}>{`All ${title}`}</a>
@@ -69,7 +69,7 @@ function KindSection({ title, resource, empty, summarize }: KindSectionProps): R
       aside={total > 0 ? total : undefined}
       actions={total > maxObjects ? allLink : undefined}
     >
-      {(gap !== null || total === 0) && <p className="help-text">{gap ?? empty}</p>}
+      {(gap !== null || total === 0) && <p className="help-text">{gap ?? emptyText}</p>}
       {rows.slice(0, maxObjects).map(({ key, namespace, name }) => (
         <ObjectSummary key={key} target={{ resource, namespace, name }} summarize={summarize} />
       ))}
@@ -90,9 +90,9 @@ function ObjectSummary({
         {target.name}
       </a>
       {value?.status.phase === 'failed' && <p className="help-text">{value.status.error.message}</p>}
-      {summary !== null && summary.facts.length > 0 && <FactList facts={summary.facts} />}
+      {summary !== null && summary.fields.length > 0 && <FieldList fields={summary.fields} />}
       {summary?.tables.map(table => (
-        <FactGrid key={table.title} table={{ ...table, title: `${table.title}: ${target.name}` }} />
+        <FieldGrid key={table.title} table={{ ...table, title: `${table.title}: ${target.name}` }} />
       ))}
     </div>
   )

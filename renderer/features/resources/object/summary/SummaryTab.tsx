@@ -14,7 +14,7 @@ import { getConditions } from './conditions.ts'
 import { getContainerFailures, omitDuplicateMessages } from './containerFailures.ts'
 import { DataSection } from './DataSection.tsx'
 import { getDataEntries } from './data.ts'
-import { FactList, FactTableView } from './FactView.tsx'
+import { FieldList, TableView } from './FactView.tsx'
 import { KindSections } from './KindSections.tsx'
 import { LabelList } from './LabelList.tsx'
 import { RelatedList } from './RelatedList.tsx'
@@ -30,7 +30,7 @@ const maxEvents = 6
 /** An overview of the object's key fields, problems, conditions and recent events. */
 export function SummaryTab() {
   const { context, ref, object } = useSubject()
-  const { facts, tables } = summarizeObject(object)
+  const { fields, tables } = summarizeObject(object)
   const cause = useObjectMap()?.groups[0]?.nodes.find(node => node.isSubject)?.cause ?? null
   const data = getDataEntries(object)
   const usageTarget = getUsageSubject(object)
@@ -41,12 +41,12 @@ export function SummaryTab() {
       <div className={styles.summary}>
         <div className="stack gap-5">
           {cause !== null && <CauseNotice context={context} cause={cause} />}
-          <CausedProblems shownId={cause?.id} />
+          <CausedProblems excludeId={cause?.id} />
           <ContainerFailureList failures={omitDuplicateMessages(getContainerFailures(object), cause)} />
-          {facts.length > 0 && (
+          {fields.length > 0 && (
             <Section title={object.kind}>
               <div className={styles.facts}>
-                <FactList facts={facts} />
+                <FieldList fields={fields} />
               </div>
             </Section>
           )}
@@ -57,7 +57,7 @@ export function SummaryTab() {
           {usageTarget?.type === 'node' && <NodeSections />}
           {data !== null && <DataSection entries={data} />}
           {tables.map(table => (
-            <FactTableView key={table.title} table={table} />
+            <TableView key={table.title} table={table} />
           ))}
           {!isFailing && <ConditionList conditions={conditions} />}
           <Section title="Events" actions={<a href={addressOf.object(context, ref, 'events')}>All events</a>}>

@@ -6,22 +6,22 @@ import { at, isMapping, type KubeObject, listAt, numberAt, textAt, textsAt } fro
 import {
   chip,
   code,
-  type Fact,
-  type FactPart,
-  type Facts,
-  type FactTable,
-  fact,
+  type Field,
+  type FieldPart,
   link,
+  type Summary,
+  type SummaryTable,
   scalar,
   text,
-  toFacts,
+  toField,
+  toFields,
 } from './fact.ts'
 import { toLabelParts } from './workloads.ts'
 
 const serviceKind = { group: '', kind: 'Service' }
 const rbacGroup = 'rbac.authorization.k8s.io'
 
-export function summarizeService(object: KubeObject): Facts {
+export function summarizeService(object: KubeObject): Summary {
   const rows = listAt(object, 'spec', 'ports').map(port => [
     [code(textAt(port, 'name') || '—')],
     [text(String(numberAt(port, 'port') ?? ''))],
@@ -30,7 +30,7 @@ export function summarizeService(object: KubeObject): Facts {
     [text(String(numberAt(port, 'nodePort') ?? ''))],
   ])
   return {
-    facts: toFacts({
+    fields: toFields({
       Type: scalar(at(object, 'spec', 'type')),
       'Cluster IP': listAt(object, 'spec', 'clusterIPs').map(ip => code(String(ip))),
       'External name': scalar(at(object, 'spec', 'externalName')),
@@ -41,33 +41,33 @@ export function summarizeService(object: KubeObject): Facts {
   }
 }
 
-export function summarizeNode(node: KubeObject): Facts {
-  const info = (name: string): FactPart | null => scalar(at(node, 'status', 'nodeInfo', name))
+export function summarizeNode(node: KubeObject): Summary {
+  const info = (name: string): FieldPart | null => scalar(at(node, 'status', 'nodeInfo', name))
   const capacity = textsAt(node, 'status', 'capacity') ?? {}
   const allocatable = textsAt(node, 'status', 'allocatable') ?? {}
   const taints = listAt(node, 'spec', 'taints').map(taint =>
     chip(`${textAt(taint, 'key')}=${textAt(taint, 'value')}:${textAt(taint, 'effect')}`, 'warning'),
   )
   return {
-    facts: [
-      ...fact(
+    fields: [
+      ...toField(
         'Schedulable',
         at(node, 'spec', 'unschedulable') === true ? chip('cordoned', 'warning') : text('yes'),
       ),
-      ...fact('Taints', ...taints),
-      ...fact('Roles', ...rolesOf(node).map(role => chip(role))),
+      ...toField('Taints', ...taints),
+      ...toField('Roles', ...rolesOf(node).map(role => chip(role))),
       ...describeTopology(node),
-      ...fact('Kubelet', info('kubeletVersion')),
-      ...fact('OS image', info('osImage')),
-      ...fact('Kernel', info('kernelVersion')),
-      ...fact('Runtime', info('containerRuntimeVersion')),
-      ...fact('Architecture', info('architecture')),
-      ...fact(
+      ...toField('Kubelet', info('kubeletVersion')),
+      ...toField('OS image', info('osImage')),
+      ...toField('Kernel', info('kernelVersion')),
+      ...toField('Runtime', info('containerRuntimeVersion')),
+      ...toField('Architecture', info('architecture')),
+      ...toField(
         'Addresses',
         ...listAt(node, 'status', 'addresses').map(address => code(textAt(address, 'address'))),
       ),
-      ...fact('Pod CIDR', scalar(at(node, 'spec', 'podCIDR'))),
-      ...fact('Images', text(formatImages(node))),
+      ...toField('Pod CIDR', scalar(at(node, 'spec', 'podCIDR'))),
+      ...toField('Images', text(formatImages(node))),
     ],
     tables: [
       {
@@ -98,8 +98,8 @@ const topologyLabels = [
   ['Instance type', 'node.kubernetes.io/instance-type'],
 ] as const
 
-function describeTopology(node: KubeObject): readonly Fact[] {
-  return topologyLabels.flatMap(([term, label]) => fact(term, scalar(node.metadata.labels?.[label])))
+function describeTopology(node: KubeObject): readonly Field[] {
+  return topologyLabels.flatMap(([term, label]) => toField(term, scalar(node.metadata.labels?.[label])))
 }
 
 /** The kubelet reports only the 50 largest images. */
@@ -110,11 +110,11 @@ function formatImages(node: KubeObject): string {
   return `${images.length}${images.length >= 50 ? ' or more' : ''}, ${formatUsage('memory', bytes)}`
 }
 
-export function summarizePvc(pvc: KubeObject): Facts {
+export function summarizePvc(pvc: KubeObject): Summary {
   const volume = textAt(pvc, 'spec', 'volumeName')
   const storageClass = textAt(pvc, 'spec', 'storageClassName')
   return {
-    facts: toFacts({
+    fields: toFields({
       Phase: scalar(at(pvc, 'status', 'phase')),
       Requested: scalar(at(pvc, 'spec', 'resources', 'requests', 'storage')),
       Capacity: scalar(at(pvc, 'status', 'capacity', 'storage')),
@@ -129,7 +129,7 @@ export function summarizePvc(pvc: KubeObject): Facts {
   }
 }
 
-export function summarizeRole(role: KubeObject): Facts {
+export function summarizeRole(role: KubeObject): Summary {
   const rows = listAt(role, 'rules').map(rule => [
     [text(joinField(rule, 'verbs'))],
     [code(joinField(rule, 'resources') || joinField(rule, 'nonResourceURLs'))],
@@ -137,7 +137,7 @@ export function summarizeRole(role: KubeObject): Facts {
     [code(joinField(rule, 'resourceNames'))],
   ])
   return {
-    facts: fact(
+    fields: toField(
       'Aggregates',
       at(role, 'aggregationRule') === undefined ? null : text('ClusterRoles selected by label'),
     ),
@@ -155,7 +155,7 @@ function formatApiGroups(rule: unknown): string {
     .join(', ')
 }
 
-export function summarizeRoleBinding(binding: KubeObject): Facts {
+export function summarizeRoleBinding(binding: KubeObject): Summary {
   const kind = textAt(binding, 'roleRef', 'kind')
   const namespace = binding.metadata.namespace ?? ''
   const rows = listAt(binding, 'subjects').map(subject => {
@@ -169,7 +169,7 @@ export function summarizeRoleBinding(binding: KubeObject): Facts {
     ]
   })
   return {
-    facts: fact(
+    fields: toField(
       'Role',
       text(kind),
       link({ group: rbacGroup, kind }, namespace, textAt(binding, 'roleRef', 'name')),
@@ -179,16 +179,16 @@ export function summarizeRoleBinding(binding: KubeObject): Facts {
 }
 
 /** Lists a configuration's webhooks and their endpoints, in order. */
-export function summarizeWebhooks(configuration: KubeObject): Facts {
+export function summarizeWebhooks(configuration: KubeObject): Summary {
   const rows = listAt(configuration, 'webhooks').map(webhook => {
-    const reference = at(webhook, 'clientConfig', 'service')
+    const serviceRef = at(webhook, 'clientConfig', 'service')
     const policy = textAt(webhook, 'failurePolicy') || 'Fail'
     return [
       [code(textAt(webhook, 'name'))],
-      isMapping(reference)
+      isMapping(serviceRef)
         ? [
-            link(serviceKind, textAt(reference, 'namespace'), textAt(reference, 'name')),
-            code(textAt(reference, 'namespace')),
+            link(serviceKind, textAt(serviceRef, 'namespace'), textAt(serviceRef, 'name')),
+            code(textAt(serviceRef, 'namespace')),
           ]
         : [code(textAt(webhook, 'clientConfig', 'url'))],
       [chip(policy, null)],
@@ -198,76 +198,86 @@ export function summarizeWebhooks(configuration: KubeObject): Facts {
     ]
   })
   const columns = ['Webhook', 'Endpoint', 'failurePolicy', 'Side effects', 'Timeout', 'Rules']
-  return { facts: [], tables: [{ title: 'Webhooks', columns, rows }] }
+  return { fields: [], tables: [{ title: 'Webhooks', columns, rows }] }
 }
 
-const toSelectorChips = (selector: unknown): readonly FactPart[] =>
+const toSelectorChips = (selector: unknown): readonly FieldPart[] =>
   readSelector(selector).requirements.map(requirement => chip(describeRequirement(requirement)))
 
-function describeMatchResources(match: unknown): readonly Fact[] {
-  const selector = (term: string, field: string): readonly Fact[] => {
+function describeMatchResources(match: unknown): readonly Field[] {
+  const describeSelector = (term: string, field: string): readonly Field[] => {
     const parts = toSelectorChips(at(match, field))
-    return fact(term, ...parts, parts.length === 0 ? text('Not set') : null)
+    return toField(term, ...parts, parts.length === 0 ? text('Not set') : null)
   }
   return [
-    ...selector('Namespace selector', 'namespaceSelector'),
-    ...selector('Object selector', 'objectSelector'),
-    ...fact('Resources', scalar(describeRules(readRules(at(match, 'resourceRules'))))),
-    ...fact('Excluded resources', scalar(describeRules(readRules(at(match, 'excludeResourceRules'))))),
+    ...describeSelector('Namespace selector', 'namespaceSelector'),
+    ...describeSelector('Object selector', 'objectSelector'),
+    ...toField('Resources', scalar(describeRules(readRules(at(match, 'resourceRules'))))),
+    ...toField('Excluded resources', scalar(describeRules(readRules(at(match, 'excludeResourceRules'))))),
   ]
 }
 
-export function summarizeAdmissionPolicy(policy: KubeObject): Facts {
-  const table = (title: string, list: string, ...columns: readonly string[]): readonly FactTable[] => {
-    const rows = listAt(policy, 'spec', list).map(item =>
+export function summarizeAdmissionPolicy(policy: KubeObject): Summary {
+  const buildTable = (
+    title: string,
+    field: string,
+    ...columns: readonly string[]
+  ): readonly SummaryTable[] => {
+    const rows = listAt(policy, 'spec', field).map(item =>
       columns.map(name => [code(textAt(item, name.toLowerCase()))]),
     )
     return rows.length === 0 ? [] : [{ title, columns, rows }]
   }
   return {
-    facts: [
-      ...fact('failurePolicy', chip(textAt(policy, 'spec', 'failurePolicy') || 'Fail')),
+    fields: [
+      ...toField('failurePolicy', chip(textAt(policy, 'spec', 'failurePolicy') || 'Fail')),
       ...describeMatchResources(at(policy, 'spec', 'matchConstraints')),
-      ...fact(
+      ...toField(
         'Parameters',
         scalar(at(policy, 'spec', 'paramKind', 'kind')),
         scalar(at(policy, 'spec', 'paramKind', 'apiVersion')),
       ),
     ],
     tables: [
-      ...table('Validations', 'validations', 'Expression', 'Message'),
-      ...table('Match conditions', 'matchConditions', 'Name', 'Expression'),
-      ...table('Variables', 'variables', 'Name', 'Expression'),
+      ...buildTable('Validations', 'validations', 'Expression', 'Message'),
+      ...buildTable('Match conditions', 'matchConditions', 'Name', 'Expression'),
+      ...buildTable('Variables', 'variables', 'Name', 'Expression'),
     ],
   }
 }
 
-export function summarizePolicyBinding(binding: KubeObject): Facts {
+export function summarizePolicyBinding(binding: KubeObject): Summary {
   const kind = binding.kind.replace(/Binding$/, '')
   const parameter = textAt(binding, 'spec', 'paramRef', 'name')
   return {
-    facts: [
-      ...fact(
+    fields: [
+      ...toField(
         'Policy',
         link({ group: 'admissionregistration.k8s.io', kind }, '', textAt(binding, 'spec', 'policyName')),
       ),
-      ...fact('Actions', ...listAt(binding, 'spec', 'validationActions').map(action => chip(String(action)))),
+      ...toField(
+        'Actions',
+        ...listAt(binding, 'spec', 'validationActions').map(action => chip(String(action))),
+      ),
       ...describeMatchResources(at(binding, 'spec', 'matchResources')),
-      ...fact(
+      ...toField(
         'Parameters',
         parameter === '' ? null : code(parameter),
         ...toSelectorChips(at(binding, 'spec', 'paramRef', 'selector')),
         scalar(at(binding, 'spec', 'paramRef', 'namespace')),
       ),
-      ...fact('parameterNotFoundAction', scalar(at(binding, 'spec', 'paramRef', 'parameterNotFoundAction'))),
+      ...toField(
+        'parameterNotFoundAction',
+        scalar(at(binding, 'spec', 'paramRef', 'parameterNotFoundAction')),
+      ),
     ],
     tables: [],
   }
 }
 
-export function summarizeCrd(crd: KubeObject): Facts {
+export function summarizeCrd(crd: KubeObject): Summary {
   return {
-    facts: toFacts({
+    fields: toFields({
       Kind: scalar(at(crd, 'spec', 'names', 'kind')),
       Group: scalar(at(crd, 'spec', 'group')),
       Scope: scalar(at(crd, 'spec', 'scope')),

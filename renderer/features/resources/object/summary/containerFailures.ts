@@ -20,17 +20,18 @@ const transientReasons: ReadonlySet<string> = new Set(['ContainerCreating', 'Pod
 export function getContainerFailures(object: KubeObject): readonly ContainerFailure[] {
   if (object.kind !== 'Pod') return []
   return ['initContainerStatuses', 'containerStatuses']
-    .flatMap(list => listAt(object, 'status', list))
+    .flatMap(field => listAt(object, 'status', field))
     .flatMap(status => {
-      const waiting = textAt(status, 'state', 'waiting', 'reason')
+      const waitReason = textAt(status, 'state', 'waiting', 'reason')
       const termination = readTermination(status, 'state')
       const isFailing =
-        (waiting !== '' && !transientReasons.has(waiting)) || (termination !== null && termination.code !== 0)
+        (waitReason !== '' && !transientReasons.has(waitReason)) ||
+        (termination !== null && termination.code !== 0)
       if (!isFailing) return []
       return [
         {
           container: textAt(status, 'name'),
-          state: waiting || termination?.reason || 'ended',
+          state: waitReason || termination?.reason || 'ended',
           message:
             textAt(status, 'state', 'waiting', 'message') || textAt(status, 'state', 'terminated', 'message'),
           restarts: numberAt(status, 'restartCount') ?? 0,

@@ -7,14 +7,14 @@ import { at, isSet, type KubeObject, listAt, textAt } from '#shared/kube/index.t
 import {
   chip,
   code,
-  type FactPart,
-  type Facts,
-  fact,
+  type FieldPart,
   link,
+  type Summary,
   scalar,
   text,
   time,
-  toFacts,
+  toField,
+  toFields,
   viewLink,
 } from './fact.ts'
 import { formatInline, summarizeGeneric } from './generic.ts'
@@ -27,17 +27,17 @@ const argoTones: ReadonlyMap<string, Tone> = new Map([
   ...['Degraded', 'Failed', 'Error'].map(status => [status, 'bad'] as const),
 ])
 
-function toStatusChip(status: string): readonly FactPart[] {
+function toStatusChip(status: string): readonly FieldPart[] {
   return status === '' ? [] : [chip(status, argoTones.get(status) ?? 'unknown')]
 }
 
-function toFieldChips(parent: unknown, ...fields: readonly string[]): readonly FactPart[] {
+function toFieldChips(parent: unknown, ...fields: readonly string[]): readonly FieldPart[] {
   return fields
     .filter(field => textAt(parent, field) !== '')
     .map(field => chip(`${field}: ${textAt(parent, field)}`))
 }
 
-export function summarizeArgoApplication(application: KubeObject): Facts {
+export function summarizeArgoApplication(application: KubeObject): Summary {
   const { spec, status } = application
   const sources = isSet(spec, 'source') ? [at(spec, 'source')] : listAt(spec, 'sources')
   const operation = at(status, 'operationState')
@@ -60,38 +60,38 @@ export function summarizeArgoApplication(application: KubeObject): Facts {
     ]
   })
   return {
-    facts: [
-      ...fact(
+    fields: [
+      ...toField(
         'Health',
         ...toStatusChip(textAt(status, 'health', 'status')),
         scalar(at(status, 'health', 'message')),
       ),
-      ...fact(
+      ...toField(
         'Sync',
         ...toStatusChip(textAt(status, 'sync', 'status')),
         scalar(at(status, 'sync', 'revision')),
         ...listAt(status, 'sync', 'revisions').map(scalar),
       ),
-      ...fact(
+      ...toField(
         'Last sync',
         ...toStatusChip(textAt(operation, 'phase')),
         time(at(operation, 'finishedAt')),
         scalar(at(operation, 'message')),
       ),
       ...sources.flatMap((source, index) =>
-        fact(
+        toField(
           sources.length > 1 ? `Source ${index + 1}` : 'Source',
           scalar(at(source, 'repoURL')),
           ...toFieldChips(source, 'chart', 'path', 'targetRevision'),
         ),
       ),
-      ...fact(
+      ...toField(
         'Destination',
         scalar(at(spec, 'destination', 'server')),
         ...toFieldChips(at(spec, 'destination'), 'name', 'namespace'),
       ),
-      ...fact('Sync policy', text(isAutomated ? ['Automated', ...options].join(', ') : 'Manual')),
-      ...fact('Project', scalar(at(spec, 'project'))),
+      ...toField('Sync policy', text(isAutomated ? ['Automated', ...options].join(', ') : 'Manual')),
+      ...toField('Project', scalar(at(spec, 'project'))),
     ],
     tables: [
       { title: 'Resources', columns: ['Kind', 'Name', 'Namespace', 'Sync', 'Health'], rows: resources },
@@ -99,10 +99,10 @@ export function summarizeArgoApplication(application: KubeObject): Facts {
   }
 }
 
-const referenceLink = ({ kind, namespace, name }: Reference): FactPart => link(kind, namespace, name)
+const referenceLink = ({ kind, namespace, name }: Reference): FieldPart => link(kind, namespace, name)
 
 /** A Kustomization or a HelmRelease. */
-export function summarizeFluxObject(object: KubeObject): Facts {
+export function summarizeFluxObject(object: KubeObject): Summary {
   const { spec, status } = object
   const references = referencesOf(object)
   const sources = references.filter(({ relation }) => relation === 'uses source')
@@ -113,10 +113,10 @@ export function summarizeFluxObject(object: KubeObject): Facts {
   const isRemote = isSet(spec, 'kubeConfig')
   const releaseName = isRemote ? '' : textAt(release, 'name')
   const storageNamespace = textAt(status, 'storageNamespace') || textAt(release, 'namespace')
-  const ownKind = { group: object.apiVersion.split('/')[0] ?? '', kind: object.kind }
+  const dependencyKind = { group: object.apiVersion.split('/')[0] ?? '', kind: object.kind }
   const dependencies = listAt(spec, 'dependsOn').map(dependency =>
     link(
-      ownKind,
+      dependencyKind,
       textAt(dependency, 'namespace') || (object.metadata.namespace ?? ''),
       textAt(dependency, 'name'),
     ),
@@ -127,7 +127,7 @@ export function summarizeFluxObject(object: KubeObject): Facts {
     [text(entry.namespace)],
   ])
   return {
-    facts: toFacts({
+    fields: toFields({
       Source: sources.flatMap(source => [text(source.kind.kind), referenceLink(source)]),
       Path: scalar(at(spec, 'path')),
       Chart: [scalar(at(spec, 'chart', 'spec', 'chart')), scalar(at(spec, 'chart', 'spec', 'version'))],
@@ -148,9 +148,9 @@ export function summarizeFluxObject(object: KubeObject): Facts {
 }
 
 /** A GitRepository, OCIRepository, HelmRepository or Bucket. */
-export function summarizeFluxSource({ spec, status }: KubeObject): Facts {
+export function summarizeFluxSource({ spec, status }: KubeObject): Summary {
   return {
-    facts: toFacts({
+    fields: toFields({
       URL: [scalar(at(spec, 'url') ?? at(spec, 'endpoint')), scalar(at(spec, 'bucketName'))],
       Reference: isSet(spec, 'ref') ? code(formatInline(at(spec, 'ref'))) : null,
       Revision: scalar(at(status, 'artifact', 'revision')),
@@ -162,7 +162,7 @@ export function summarizeFluxSource({ spec, status }: KubeObject): Facts {
 }
 
 /** Adds a link to the Helm release if the object stores one of its revisions. */
-export function summarizeSecretOrConfigMap(object: KubeObject): Facts {
+export function summarizeSecretOrConfigMap(object: KubeObject): Summary {
   const generic = summarizeGeneric(object)
   const { namespace = '', labels } = object.metadata
   const name = textAt(labels, 'name')
@@ -170,6 +170,6 @@ export function summarizeSecretOrConfigMap(object: KubeObject): Facts {
   const release = viewLink(`Helm release ${name}`, context => addressOf.helm(context, namespace, name))
   return {
     ...generic,
-    facts: [...fact('Stores', release, text(`revision ${textAt(labels, 'version')}`)), ...generic.facts],
+    fields: [...toField('Stores', release, text(`revision ${textAt(labels, 'version')}`)), ...generic.fields],
   }
 }

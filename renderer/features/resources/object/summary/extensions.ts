@@ -4,20 +4,20 @@ import { at, fieldsOf, isSet, type KubeObject, listAt, parseApiVersion, textAt }
 import {
   chip,
   code,
-  type FactPart,
-  type Facts,
+  type FieldPart,
   link,
   optionalLink,
+  type Summary,
   scalar,
   scalarText,
   text,
-  toFacts,
+  toFields,
 } from './fact.ts'
 import { formatInline } from './generic.ts'
 
-export function summarizeApiService({ spec }: KubeObject): Facts {
+export function summarizeApiService({ spec }: KubeObject): Summary {
   return {
-    facts: toFacts({
+    fields: toFields({
       API: code([textAt(spec, 'group'), textAt(spec, 'version')].filter(Boolean).join('/')),
       'Served by': text(isSet(spec, 'service') ? 'An aggregated API server' : 'The Kubernetes API server'),
       'Group priority': scalar(at(spec, 'groupPriorityMinimum')),
@@ -27,7 +27,7 @@ export function summarizeApiService({ spec }: KubeObject): Facts {
   }
 }
 
-export function summarizeResourceClaim({ metadata, spec, status }: KubeObject): Facts {
+export function summarizeResourceClaim({ metadata, spec, status }: KubeObject): Summary {
   const deviceClass = { group: 'resource.k8s.io', kind: 'DeviceClass' }
   const requests = listAt(spec, 'devices', 'requests').flatMap(request => {
     const alternatives = listAt(request, 'firstAvailable')
@@ -58,7 +58,7 @@ export function summarizeResourceClaim({ metadata, spec, status }: KubeObject): 
       : code(`${textAt(consumer, 'resource')}/${textAt(consumer, 'name')}`),
   )
   return {
-    facts: toFacts({
+    fields: toFields({
       Allocation: text(isSet(status, 'allocation') ? 'Allocated' : 'Not allocated'),
       Nodes: listAt(status, 'allocation', 'nodeSelector', 'nodeSelectorTerms').flatMap(
         describeNodeSelectorTerm,
@@ -72,7 +72,7 @@ export function summarizeResourceClaim({ metadata, spec, status }: KubeObject): 
   }
 }
 
-function describeNodeSelectorTerm(term: unknown): readonly (FactPart | null)[] {
+function describeNodeSelectorTerm(term: unknown): readonly (FieldPart | null)[] {
   const [field] = listAt(term, 'matchFields')
   return textAt(field, 'key') === 'metadata.name' && textAt(field, 'operator') === 'In'
     ? listAt(field, 'values').map(name => optionalLink(kinds.node, '', textAt(name)))
@@ -81,8 +81,8 @@ function describeNodeSelectorTerm(term: unknown): readonly (FactPart | null)[] {
 
 const resultTones = { fail: 'bad', error: 'bad', warn: 'warning', pass: 'good', skip: null } as const
 
-export function summarizePolicyReport(report: KubeObject): Facts {
-  const describeObjectRef = (reference: unknown): readonly FactPart[] => {
+export function summarizePolicyReport(report: KubeObject): Summary {
+  const describeObjectRef = (reference: unknown): readonly FieldPart[] => {
     const kind = {
       group: parseApiVersion(textAt(reference, 'apiVersion')).group,
       kind: textAt(reference, 'kind'),
@@ -103,7 +103,7 @@ export function summarizePolicyReport(report: KubeObject): Facts {
     ])
   const counts = Object.entries(fieldsOf(report.summary)).filter(([, count]) => Boolean(count))
   return {
-    facts: toFacts({
+    fields: toFields({
       Object: isSet(report, 'scope') ? describeObjectRef(report.scope) : [],
       Totals: counts.map(([result, count]) => chip(`${scalarText(count)} ${result}`, tones.get(result))),
     }),

@@ -2,8 +2,8 @@ import type { Tone } from '#shared/ipc/index.ts'
 import type { KindName } from '#shared/kinds/index.ts'
 import { type ContextId, timeAt } from '#shared/kube/index.ts'
 
-/** One piece of a fact's value. A fact is a labeled row in an object's summary, such as `Phase: Running`. */
-export type FactPart =
+/** One piece of a field's value. A field is a labeled row in an object's summary, such as `Phase: Running`. */
+export type FieldPart =
   | { readonly type: 'text'; readonly text: string }
   /** Monospace text, such as a name or an expression. */
   | { readonly type: 'code'; readonly text: string }
@@ -13,47 +13,47 @@ export type FactPart =
   /** A link to another view. */
   | { readonly type: 'view'; readonly text: string; readonly getUrl: (context: ContextId) => string }
 
-export interface Fact {
+export interface Field {
   readonly term: string
-  readonly parts: readonly FactPart[]
+  readonly parts: readonly FieldPart[]
 }
 
-export interface FactTable {
+export interface SummaryTable {
   readonly title: string
   readonly columns: readonly string[]
-  readonly rows: readonly (readonly (readonly FactPart[])[])[]
+  readonly rows: readonly (readonly (readonly FieldPart[])[])[]
 }
 
 /** The summary of one object. */
-export interface Facts {
-  readonly facts: readonly Fact[]
-  readonly tables: readonly FactTable[]
+export interface Summary {
+  readonly fields: readonly Field[]
+  readonly tables: readonly SummaryTable[]
 }
 
-export const text = (value: string): FactPart => ({ type: 'text', text: value })
-export const code = (value: string): FactPart => ({ type: 'code', text: value })
-export const chip = (value: string, tone: Tone | null = null): FactPart => ({
+export const text = (value: string): FieldPart => ({ type: 'text', text: value })
+export const code = (value: string): FieldPart => ({ type: 'code', text: value })
+export const chip = (value: string, tone: Tone | null = null): FieldPart => ({
   type: 'chip',
   text: value,
   tone,
 })
-export const link = (kind: KindName, namespace: string, name: string): FactPart => ({
+export const link = (kind: KindName, namespace: string, name: string): FieldPart => ({
   type: 'link',
   kind,
   namespace,
   name,
 })
 
-export const optionalLink = (kind: KindName, namespace: string, name: string): FactPart | null =>
+export const optionalLink = (kind: KindName, namespace: string, name: string): FieldPart | null =>
   name === '' ? null : link(kind, namespace, name)
-export const viewLink = (value: string, getUrl: (context: ContextId) => string): FactPart => ({
+export const viewLink = (value: string, getUrl: (context: ContextId) => string): FieldPart => ({
   type: 'view',
   text: value,
   getUrl,
 })
 
 /** Returns a part that shows a timestamp's age, or null if the value is not a timestamp. */
-export function time(value: unknown): FactPart | null {
+export function time(value: unknown): FieldPart | null {
   const timestamp = timeAt(value)
   return timestamp === 0 ? null : { type: 'time', timestamp }
 }
@@ -63,14 +63,14 @@ export function scalarText(value: unknown): string {
   return ['string', 'number', 'bigint'].includes(typeof value) ? String(value) : ''
 }
 
-/** Returns a single fact, or an empty array if all parts are null. */
-export function fact(term: string, ...parts: readonly (FactPart | null)[]): readonly Fact[] {
-  const present = parts.filter(part => part !== null)
-  return present.length === 0 ? [] : [{ term, parts: present }]
+/** Returns a single field, or an empty array if all parts are null. */
+export function toField(term: string, ...parts: readonly (FieldPart | null)[]): readonly Field[] {
+  const nonNullParts = parts.filter(part => part !== null)
+  return nonNullParts.length === 0 ? [] : [{ term, parts: nonNullParts }]
 }
 
 /** Converts a scalar to a part. Returns null for empty strings and non-scalar values. */
-export function scalar(value: unknown): FactPart | null {
+export function scalar(value: unknown): FieldPart | null {
   if (typeof value === 'string') return value === '' ? null : code(value)
   if (['number', 'bigint', 'boolean'].includes(typeof value)) return text(String(value))
   return null
@@ -81,9 +81,9 @@ export function formatFileMode(mode: number): string {
   return `${mode} (0${mode.toString(8)})`
 }
 
-/** Builds facts from a map of terms. Terms without any part are left out. */
-export function toFacts(
-  terms: Record<string, FactPart | null | readonly (FactPart | null)[]>,
-): readonly Fact[] {
-  return Object.entries(terms).flatMap(([term, parts]) => fact(term, ...[parts].flat()))
+/** Builds fields from a map of terms. Terms without any part are left out. */
+export function toFields(
+  terms: Record<string, FieldPart | null | readonly (FieldPart | null)[]>,
+): readonly Field[] {
+  return Object.entries(terms).flatMap(([term, parts]) => toField(term, ...[parts].flat()))
 }

@@ -1,18 +1,18 @@
-/** The fallback summary, which shows short fields as labeled rows (facts) and lists of objects as tables. */
+/** The fallback summary, which shows short fields as labeled rows and lists of objects as tables. */
 import { type Fields, isMapping, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import { excerpt, pluralize } from '#shared/text/index.ts'
 import {
   code,
-  type Fact,
-  type FactPart,
-  type Facts,
-  type FactTable,
+  type Field,
+  type FieldPart,
   formatFileMode,
   link,
+  type Summary,
+  type SummaryTable,
   text,
 } from './fact.ts'
 
-const maxFacts = 40
+const maxFields = 40
 const maxTables = 8
 const maxColumns = 6
 const maxDepth = 3
@@ -28,7 +28,7 @@ const excludedFields: ReadonlySet<string> = new Set([
 /** Columns that identify a row come first. */
 const leadingColumns = ['name', 'kind', 'type', 'key']
 
-export function summarizeGeneric(object: KubeObject): Facts {
+export function summarizeGeneric(object: KubeObject): Summary {
   const { spec, status, ...others } = object
   const fields = [
     ...Object.entries(others).filter(([name]) => !excludedFields.has(name)),
@@ -36,16 +36,18 @@ export function summarizeGeneric(object: KubeObject): Facts {
     ['status', status] as const,
   ].flatMap(([name, value]) => flattenFields(name, value, 1))
   const namespace = object.metadata.namespace ?? ''
-  const facts: Fact[] = []
-  const tables: FactTable[] = []
+  const shortFields: Field[] = []
+  const tables: SummaryTable[] = []
   let omitted = 0
   for (const [path, value] of fields) {
     if (isObjectList(value) && tables.length < maxTables) tables.push(buildTable(path, value, namespace))
-    else if (facts.length < maxFacts) facts.push({ term: path, parts: toValueParts(path, value, namespace) })
+    else if (shortFields.length < maxFields)
+      shortFields.push({ term: path, parts: toValueParts(path, value, namespace) })
     else omitted++
   }
-  if (omitted > 0) facts.push({ term: '…', parts: [text(`${pluralize(omitted, 'more field')} in the YAML`)] })
-  return { facts, tables }
+  if (omitted > 0)
+    shortFields.push({ term: '…', parts: [text(`${pluralize(omitted, 'more field')} in the YAML`)] })
+  return { fields: shortFields, tables }
 }
 
 function flattenFields(path: string, value: unknown, depth: number): readonly (readonly [string, unknown])[] {
@@ -66,13 +68,13 @@ function isObjectList(value: unknown): value is readonly Fields[] {
 }
 
 function isReference(value: Fields): boolean {
-  const isOnlyReference = Object.keys(value).every(key =>
+  const hasOnlyRefKeys = Object.keys(value).every(key =>
     /^(apiVersion|apiGroup|group|kind|namespace|name|uid)$/.test(key),
   )
-  return isOnlyReference && textAt(value, 'kind') !== '' && textAt(value, 'name') !== ''
+  return hasOnlyRefKeys && textAt(value, 'kind') !== '' && textAt(value, 'name') !== ''
 }
 
-function buildTable(title: string, items: readonly Fields[], namespace: string): FactTable {
+function buildTable(title: string, items: readonly Fields[], namespace: string): SummaryTable {
   const names = new Set(
     items.flatMap(item =>
       Object.keys(item).filter(name => !isShownAsConditions(`${title}.${name}`, item[name])),
@@ -80,24 +82,24 @@ function buildTable(title: string, items: readonly Fields[], namespace: string):
   )
   const allColumns = [...new Set([...leadingColumns.filter(name => names.has(name)), ...names])]
   const columns = allColumns.slice(0, maxColumns)
-  const rest = allColumns.slice(maxColumns)
+  const extraColumns = allColumns.slice(maxColumns)
   const rows = items.map(item => {
     const cells = columns.map(name =>
       Object.hasOwn(item, name) ? toValueParts(name, item[name], namespace) : [],
     )
-    const others = Object.entries(item).filter(([name]) => rest.includes(name))
-    return rest.length === 0
+    const others = Object.entries(item).filter(([name]) => extraColumns.includes(name))
+    return extraColumns.length === 0
       ? cells
       : [...cells, others.length === 0 ? [] : [code(formatInline(Object.fromEntries(others)))]]
   })
   return {
     title,
-    columns: rest.length === 0 ? columns : [...columns, 'Other fields'],
+    columns: extraColumns.length === 0 ? columns : [...columns, 'Other fields'],
     rows: allColumns.length === 0 ? [] : rows,
   }
 }
 
-function toValueParts(path: string, value: unknown, namespace: string): readonly FactPart[] {
+function toValueParts(path: string, value: unknown, namespace: string): readonly FieldPart[] {
   if (isMapping(value) && isReference(value)) {
     const group =
       textAt(value, 'group') ||
@@ -116,8 +118,8 @@ function toValueParts(path: string, value: unknown, namespace: string): readonly
 /** Any value on one short line, in the style of YAML's flow notation. */
 export function formatInline(value: unknown): string {
   const fullText = formatFlowStyle(value, 0)
-  const isWrapped = typeof value === 'object' && value !== null && fullText.length > 2
-  return excerpt(isWrapped ? fullText.slice(1, -1) : fullText, maxTextLength)
+  const hasBrackets = typeof value === 'object' && value !== null && fullText.length > 2
+  return excerpt(hasBrackets ? fullText.slice(1, -1) : fullText, maxTextLength)
 }
 
 function formatFlowStyle(value: unknown, depth: number): string {

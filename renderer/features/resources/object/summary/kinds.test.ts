@@ -4,7 +4,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { getConditions } from './conditions.ts'
 import { omitDuplicateMessages } from './containerFailures.ts'
 import { collectValidationRules, formatSchemaType, getSchemaFields } from './definition/schema.ts'
-import type { FactPart } from './fact.ts'
+import type { FieldPart } from './fact.ts'
 import { summarizeObject } from './summaries.ts'
 
 function createObject(type: string, fields: object): KubeObject {
@@ -17,17 +17,17 @@ function createObject(type: string, fields: object): KubeObject {
   }
 }
 
-function formatPart(part: FactPart): string {
+function formatPart(part: FieldPart): string {
   if (part.type === 'link') return `<${part.kind.kind} ${part.namespace}/${part.name}>`
   return part.type === 'time' ? 'time' : part.text
 }
 
-/** One line for each fact and each table row. */
+/** One line for each field and each table row. */
 function summaryLines(type: string, fields: object): readonly string[] {
-  const { facts, tables } = summarizeObject(createObject(type, fields))
-  const formatCell = (parts: readonly FactPart[]): string => parts.map(formatPart).join(' ')
+  const { fields: fieldLines, tables } = summarizeObject(createObject(type, fields))
+  const formatCell = (parts: readonly FieldPart[]): string => parts.map(formatPart).join(' ')
   return [
-    ...facts.map(({ term, parts }) => `${term}: ${formatCell(parts)}`),
+    ...fieldLines.map(({ term, parts }) => `${term}: ${formatCell(parts)}`),
     ...tables.flatMap(({ title, rows }) =>
       rows.map(row => `${title}: ${row.map(formatCell).filter(Boolean).join(' | ')}`),
     ),
@@ -35,18 +35,21 @@ function summaryLines(type: string, fields: object): readonly string[] {
 }
 
 describe('NetworkPolicy', () => {
-  const policy = (spec: object) => summaryLines('networking.k8s.io/NetworkPolicy', { spec })
-  const web = { matchLabels: { app: 'web' } }
+  const summarizePolicy = (spec: object) => summaryLines('networking.k8s.io/NetworkPolicy', { spec })
+  const webSelector = { matchLabels: { app: 'web' } }
 
   it('describes peers and ports', () => {
     const from = [
-      { podSelector: web },
+      { podSelector: webSelector },
       { namespaceSelector: {} },
-      { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'ops' } }, podSelector: web },
+      {
+        namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'ops' } },
+        podSelector: webSelector,
+      },
       { ipBlock: { cidr: '10.0.0.0/8', except: ['10.1.0.0/16'] } },
     ]
     const ports = [{ port: 80, endPort: 90 }, { protocol: 'UDP' }]
-    expect(policy({ podSelector: web, ingress: [{ from }, { ports }] })).toEqual([
+    expect(summarizePolicy({ podSelector: webSelector, ingress: [{ from }, { ports }] })).toEqual([
       'Applies to: Pods with app=web in this namespace',
       'Ingress: Denied, unless this or another policy allows it',
       'Egress: Not restricted by this policy',
@@ -59,7 +62,7 @@ describe('NetworkPolicy', () => {
   })
 
   it('ignores the rules of a direction that policyTypes omits', () => {
-    expect(policy({ podSelector: {}, policyTypes: ['Egress'], ingress: [{}] })).toEqual([
+    expect(summarizePolicy({ podSelector: {}, policyTypes: ['Egress'], ingress: [{}] })).toEqual([
       'Applies to: All Pods in this namespace',
       'Ingress: Not restricted by this policy',
       'Egress: Denied, unless another policy allows it',
@@ -147,14 +150,44 @@ it('shows lists of objects as tables in the generic summary', () => {
 })
 
 it.each([
-  '/Namespace', '/ResourceQuota', '/LimitRange', '/Secret', 'networking.k8s.io/NetworkPolicy', 'networking.k8s.io/Ingress',
-  'gateway.networking.k8s.io/Gateway', 'gateway.networking.k8s.io/GRPCRoute', 'argoproj.io/Application',
-  'helm.toolkit.fluxcd.io/HelmRelease', 'source.toolkit.fluxcd.io/Bucket', 'resource.k8s.io/ResourceClaim',
-  'apiregistration.k8s.io/APIService', 'wgpolicyk8s.io/PolicyReport', 'example.com/Thing',
+  '/Namespace',
+  '/ResourceQuota',
+  '/LimitRange',
+  '/Secret',
+  'networking.k8s.io/NetworkPolicy',
+  'networking.k8s.io/Ingress',
+  'gateway.networking.k8s.io/Gateway',
+  'gateway.networking.k8s.io/GRPCRoute',
+  'argoproj.io/Application',
+  'helm.toolkit.fluxcd.io/HelmRelease',
+  'source.toolkit.fluxcd.io/Bucket',
+  'resource.k8s.io/ResourceClaim',
+  'apiregistration.k8s.io/APIService',
+  'wgpolicyk8s.io/PolicyReport',
+  'example.com/Thing',
 ])('summarizes a malformed %s', type => {
-  const names =
-    ['rules', 'matches', 'backendRefs', 'listeners', 'parentRefs', 'ingress', 'from', 'ports', 'podSelector', 'resources', 'sources', 'history', 'devices', 'requests', 'results', 'limits', 'hard', 'conditions', 'method']
-  const nest = (inner: unknown) => Object.fromEntries(names.map(name => [name, inner]))
+  const fieldNames = [
+    'rules',
+    'matches',
+    'backendRefs',
+    'listeners',
+    'parentRefs',
+    'ingress',
+    'from',
+    'ports',
+    'podSelector',
+    'resources',
+    'sources',
+    'history',
+    'devices',
+    'requests',
+    'results',
+    'limits',
+    'hard',
+    'conditions',
+    'method',
+  ]
+  const nest = (inner: unknown) => Object.fromEntries(fieldNames.map(name => [name, inner]))
   for (const invalid of [null, 3, 'x', [null, 3, []], { toString: 1 }]) {
     for (const value of [invalid, nest(invalid), nest([nest(invalid)])]) {
       const fields = { spec: value, status: value, results: value }
@@ -180,17 +213,17 @@ it('reads fields and validation rules through lists and maps', () => {
 
 it('does not repeat the cause in the list of failing containers', () => {
   const cause = { title: 'Image not found', detail: 'Back-off pulling image "web"' } as Cause
-  const pulling = {
+  const pullFailure = {
     container: 'a',
     state: 'ImagePullBackOff',
     message: cause.detail,
     restarts: 0,
     lastExit: null,
   }
-  const other = { ...pulling, message: 'back-off 5m' }
-  expect(omitDuplicateMessages([pulling, { ...pulling, restarts: 2 }, other], cause)).toEqual([
-    { ...pulling, restarts: 2, message: '' },
-    other,
+  const otherFailure = { ...pullFailure, message: 'back-off 5m' }
+  expect(omitDuplicateMessages([pullFailure, { ...pullFailure, restarts: 2 }, otherFailure], cause)).toEqual([
+    { ...pullFailure, restarts: 2, message: '' },
+    otherFailure,
   ])
 })
 

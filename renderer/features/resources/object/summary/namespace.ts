@@ -10,10 +10,20 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { chip, code, type FactPart, type Facts, scalar, scalarText, text, toFacts, viewLink } from './fact.ts'
+import {
+  chip,
+  code,
+  type FieldPart,
+  type Summary,
+  scalar,
+  scalarText,
+  text,
+  toFields,
+  viewLink,
+} from './fact.ts'
 import { formatInline } from './generic.ts'
 
-export function summarizeNamespace(namespace: KubeObject): Facts {
+export function summarizeNamespace(namespace: KubeObject): Summary {
   const { name, labels, deletionTimestamp } = namespace.metadata
   const levels = ['enforce', 'warn', 'audit'].flatMap(mode => {
     const level = textAt(labels, `pod-security.kubernetes.io/${mode}`)
@@ -22,7 +32,7 @@ export function summarizeNamespace(namespace: KubeObject): Facts {
   })
   const finalizers = deletionTimestamp === undefined ? [] : stringsOf(at(namespace, 'spec', 'finalizers'))
   return {
-    facts: toFacts({
+    fields: toFields({
       Phase: scalar(at(namespace, 'status', 'phase')),
       'Pod Security': levels.length > 0 ? levels : [text("No labels. The cluster's default applies.")],
       Finalizers: finalizers.map(code),
@@ -32,13 +42,13 @@ export function summarizeNamespace(namespace: KubeObject): Facts {
   }
 }
 
-export function summarizeQuota({ spec, status }: KubeObject): Facts {
+export function summarizeQuota({ spec, status }: KubeObject): Summary {
   const rows = Object.entries(fieldsOf(at(spec, 'hard'))).map(([resource, value]) => {
     const [used, hard] = [scalarText(at(status, 'used', resource)), scalarText(value)]
     return [[code(resource)], [text(used || 'Unknown')], [text(hard)], formatPercentUsed(used, hard)]
   })
   return {
-    facts: toFacts({
+    fields: toFields({
       Scopes: stringsOf(at(spec, 'scopes')).map(code),
       'Scope selector': listAt(spec, 'scopeSelector', 'matchExpressions').map(expression =>
         code(formatInline(expression)),
@@ -48,14 +58,14 @@ export function summarizeQuota({ spec, status }: KubeObject): Facts {
   }
 }
 
-function formatPercentUsed(usedText: string, hardText: string): readonly FactPart[] {
+function formatPercentUsed(usedText: string, hardText: string): readonly FieldPart[] {
   const [used, hard] = [quantityNumber(usedText), quantityNumber(hardText)]
   if (used === null || hard === null || hard === 0) return []
   const percent = `${Math.round((100 * used) / hard)}%`
   return [used >= 0.9 * hard ? chip(percent, 'warning') : text(percent)]
 }
 
-export function summarizeLimitRange(range: KubeObject): Facts {
+export function summarizeLimitRange(range: KubeObject): Summary {
   const fields = ['min', 'max', 'defaultRequest', 'default', 'maxLimitRequestRatio']
   const rows = listAt(range, 'spec', 'limits').flatMap(limit =>
     [...new Set(fields.flatMap(field => Object.keys(fieldsOf(at(limit, field)))))].map(resource => [
@@ -68,5 +78,5 @@ export function summarizeLimitRange(range: KubeObject): Facts {
     ]),
   )
   const columns = ['Type', 'Resource', 'Min', 'Max', 'Default request', 'Default limit', 'Max ratio']
-  return { facts: [], tables: [{ title: 'Limits', columns, rows }] }
+  return { fields: [], tables: [{ title: 'Limits', columns, rows }] }
 }

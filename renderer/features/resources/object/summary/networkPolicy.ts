@@ -9,11 +9,11 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { type Facts, type FactTable, fact, scalarText, text } from './fact.ts'
+import { type Summary, type SummaryTable, scalarText, text, toField } from './fact.ts'
 
 type Direction = 'Ingress' | 'Egress'
 
-export function summarizeNetworkPolicy(policy: KubeObject): Facts {
+export function summarizeNetworkPolicy(policy: KubeObject): Summary {
   const policyTypes = stringsOf(at(policy, 'spec', 'policyTypes'))
   const rulesOf = (direction: Direction): readonly unknown[] =>
     listAt(policy, 'spec', direction.toLowerCase())
@@ -30,15 +30,15 @@ export function summarizeNetworkPolicy(policy: KubeObject): Facts {
   }
   const directions = ['Ingress', 'Egress'] as const
   return {
-    facts: [
-      ...fact('Applies to', text(`${describePods(at(policy, 'spec'))} in this namespace`)),
-      ...directions.flatMap(direction => fact(direction, text(describeEffect(direction)))),
+    fields: [
+      ...toField('Applies to', text(`${describePods(at(policy, 'spec'))} in this namespace`)),
+      ...directions.flatMap(direction => toField(direction, text(describeEffect(direction)))),
     ],
     tables: directions.filter(isRestricted).map(direction => buildRuleTable(direction, rulesOf(direction))),
   }
 }
 
-function buildRuleTable(direction: Direction, rules: readonly unknown[]): FactTable {
+function buildRuleTable(direction: Direction, rules: readonly unknown[]): SummaryTable {
   const [field, column, anyPeer] =
     direction === 'Ingress' ? ['from', 'From', 'Any source'] : ['to', 'To', 'Any destination']
   const rows = rules.flatMap(rule => {
@@ -77,7 +77,7 @@ function describePeer(peer: unknown): string {
 function formatPort(entry: unknown): string {
   const protocol = textAt(entry, 'protocol') || 'TCP'
   const port = scalarText(at(entry, 'port'))
-  const end = numberAt(entry, 'endPort')
+  const endPort = numberAt(entry, 'endPort')
   if (port === '') return `All ${protocol} ports`
-  return end === null ? `${protocol} ${port}` : `${protocol} ${port}–${end}`
+  return endPort === null ? `${protocol} ${port}` : `${protocol} ${port}–${endPort}`
 }

@@ -1,14 +1,14 @@
 /** Summaries of Ingresses and of the Gateway API. */
 import { type KindName, kinds } from '#shared/kinds/index.ts'
 import { at, isSet, type KubeObject, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
-import { code, type FactPart, type Facts, link, optionalLink, scalarText, text, toFacts } from './fact.ts'
+import { code, type FieldPart, link, optionalLink, type Summary, scalarText, text, toFields } from './fact.ts'
 import { formatInline } from './generic.ts'
 
 const gatewayGroup = 'gateway.networking.k8s.io'
 
-export function summarizeIngress(ingress: KubeObject): Facts {
+export function summarizeIngress(ingress: KubeObject): Summary {
   const namespace = ingress.metadata.namespace ?? ''
-  const describeBackend = (value: unknown): readonly FactPart[] => {
+  const describeBackend = (value: unknown): readonly FieldPart[] => {
     if (isSet(value, 'resource')) return describeReference(at(value, 'resource'), kinds.service, namespace)
     const port = scalarText(at(value, 'service', 'port', 'number') ?? at(value, 'service', 'port', 'name'))
     return isSet(value, 'service')
@@ -30,7 +30,7 @@ export function summarizeIngress(ingress: KubeObject): Facts {
   const addresses = listAt(ingress, 'status', 'loadBalancer', 'ingress')
   const ingressClass = { group: 'networking.k8s.io', kind: 'IngressClass' }
   return {
-    facts: toFacts({
+    fields: toFields({
       IngressClass: optionalLink(ingressClass, '', textAt(ingress, 'spec', 'ingressClassName')),
       Addresses: addresses.map(entry => code(textAt(entry, 'ip') || textAt(entry, 'hostname'))),
       'Default backend': describeBackend(at(ingress, 'spec', 'defaultBackend')),
@@ -46,13 +46,13 @@ export function summarizeIngress(ingress: KubeObject): Facts {
 function describeReference(
   reference: unknown,
   defaultKind: KindName,
-  ownNamespace: string,
-): readonly FactPart[] {
+  defaultNamespace: string,
+): readonly FieldPart[] {
   const kind = textAt(reference, 'kind') || defaultKind.kind
   const group = textAt(at(reference, 'group') ?? at(reference, 'apiGroup') ?? defaultKind.group)
-  const namespace = textAt(reference, 'namespace') || ownNamespace
+  const namespace = textAt(reference, 'namespace') || defaultNamespace
   const details = Object.entries({
-    namespace: namespace === ownNamespace ? '' : namespace,
+    namespace: namespace === defaultNamespace ? '' : namespace,
     listener: textAt(reference, 'sectionName'),
     port: scalarText(at(reference, 'port')),
   }).filter(([, value]) => value !== '')
@@ -63,7 +63,7 @@ function describeReference(
   ]
 }
 
-export function summarizeRoute(route: KubeObject): Facts {
+export function summarizeRoute(route: KubeObject): Summary {
   const namespace = route.metadata.namespace ?? ''
   const rows = listAt(route, 'spec', 'rules').flatMap(rule => {
     const matches = listAt(rule, 'matches').map(formatMatch).filter(Boolean)
@@ -76,12 +76,12 @@ export function summarizeRoute(route: KubeObject): Facts {
       [...listAt(rule, 'filters'), ...listAt(backend, 'filters')].map(filter => code(textAt(filter, 'type'))),
     ])
   })
-  const gateway = { group: gatewayGroup, kind: 'Gateway' }
+  const gatewayKind = { group: gatewayGroup, kind: 'Gateway' }
   const parents = listAt(route, 'spec', 'parentRefs')
   return {
-    facts: toFacts({
+    fields: toFields({
       Hostnames: stringsOf(at(route, 'spec', 'hostnames')).map(code),
-      'Attached to': parents.flatMap(parent => describeReference(parent, gateway, namespace)),
+      'Attached to': parents.flatMap(parent => describeReference(parent, gatewayKind, namespace)),
     }),
     tables: [{ title: 'Rules', columns: ['Match', 'Backend', 'Weight', 'Filters'], rows }],
   }
@@ -108,7 +108,7 @@ function formatMatch(match: unknown): string {
     .join(', ')
 }
 
-export function summarizeGateway(gateway: KubeObject): Facts {
+export function summarizeGateway(gateway: KubeObject): Summary {
   const namespace = gateway.metadata.namespace ?? ''
   const statuses = new Map(
     listAt(gateway, 'status', 'listeners').map(status => [textAt(status, 'name'), status]),
@@ -125,7 +125,7 @@ export function summarizeGateway(gateway: KubeObject): Facts {
   ])
   const gatewayClass = { group: gatewayGroup, kind: 'GatewayClass' }
   return {
-    facts: toFacts({
+    fields: toFields({
       GatewayClass: optionalLink(gatewayClass, '', textAt(gateway, 'spec', 'gatewayClassName')),
       Addresses: listAt(gateway, 'status', 'addresses').map(address => code(textAt(address, 'value'))),
     }),

@@ -18,7 +18,7 @@ import {
   summarizeSecretOrConfigMap,
 } from './delivery.ts'
 import { summarizeApiService, summarizePolicyReport, summarizeResourceClaim } from './extensions.ts'
-import type { Facts } from './fact.ts'
+import type { Summary } from './fact.ts'
 import { summarizeGeneric } from './generic.ts'
 import { summarizeLimitRange, summarizeNamespace, summarizeQuota } from './namespace.ts'
 import { summarizeNetworkPolicy } from './networkPolicy.ts'
@@ -29,7 +29,7 @@ const admission = 'admissionregistration.k8s.io'
 const rbac = 'rbac.authorization.k8s.io'
 const gateway = 'gateway.networking.k8s.io'
 
-type Summarize = (object: KubeObject) => Facts
+type Summarize = (object: KubeObject) => Summary
 
 const forKinds = (summarize: Summarize, group: string, kinds: string): (readonly [string, Summarize])[] =>
   kinds.split(' ').map(kind => [`${group}/${kind}`, summarize])
@@ -77,7 +77,7 @@ const byKind: ReadonlyMap<string, Summarize> = new Map([
 ])
 
 /** Returns the summary of an object of any kind. */
-export function summarizeObject(object: KubeObject): Facts {
+export function summarizeObject(object: KubeObject): Summary {
   const { group, kind } = kindOf(object)
   return (byKind.get(`${group}/${kind}`) ?? summarizeGeneric)(object)
 }

@@ -17,7 +17,7 @@ const createObject = (
   metadata: { name: 'x', namespace: 'shop' },
   ...fields,
 })
-const getTerms = (subject: KubeObject) => summarizeObject(subject).facts.map(fact => fact.term)
+const getTerms = (subject: KubeObject) => summarizeObject(subject).fields.map(field => field.term)
 
 describe('bytes', () => {
   it.each([

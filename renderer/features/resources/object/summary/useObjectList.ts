@@ -16,7 +16,10 @@ export function useObjectList(resource: Resource, namespace: string): ObjectList
   const { context } = useSubject()
   const { snapshot } = useTable({
     sources: [{ context, resource, namespaces: namespace === '' ? [] : [namespace] }],
-    labelSelector: '', fieldSelector: '', filter: '', sort: { column: 'Name', descending: false },
+    labelSelector: '',
+    fieldSelector: '',
+    filter: '',
+    sort: { column: 'Name', descending: false },
   })
   const reasons = snapshot.sources.flatMap(({ status }) => {
     if (status.phase === 'live') return status.partial?.message ?? []

@@ -3,7 +3,7 @@ import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { kindOf } from '#shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
-import { chip, code, type FactTable, text } from './fact.ts'
+import { chip, code, type SummaryTable, text } from './fact.ts'
 
 export function isWebhookConfiguration(object: KubeObject): boolean {
   const { group, kind } = kindOf(object)
@@ -15,7 +15,7 @@ export function buildHealthTable(
   webhooks: readonly WebhookEntry[],
   { resource, name }: ObjectRef,
   statuses: WebhookStatuses,
-): FactTable {
+): SummaryTable {
   const entries = webhooks.filter(
     ({ ref }) => ref.name === name && ref.resource.resource === resource.resource,
   )

@@ -3,14 +3,14 @@ import { at, isMapping, type KubeObject, listAt, numberAt, textAt, textsAt } fro
 import {
   chip,
   code,
-  type Fact,
-  type FactPart,
-  type Facts,
-  type FactTable,
-  fact,
+  type Field,
+  type FieldPart,
   link,
+  type Summary,
+  type SummaryTable,
   scalar,
   text,
+  toField,
 } from './fact.ts'
 
 const nodeKind = { group: '', kind: 'Node' }
@@ -19,85 +19,89 @@ const pvcKind = { group: '', kind: 'PersistentVolumeClaim' }
 const configMapKind = { group: '', kind: 'ConfigMap' }
 const secretKind = { group: '', kind: 'Secret' }
 
-export function summarizePodDetails(pod: KubeObject): Facts {
+export function summarizePodDetails(pod: KubeObject): Summary {
   const namespace = pod.metadata.namespace ?? ''
   const nodeName = textAt(pod, 'spec', 'nodeName')
   return {
-    facts: [
-      ...fact('Phase', scalar(at(pod, 'status', 'phase'))),
-      ...fact('Reason', scalar(at(pod, 'status', 'reason'))),
-      ...fact('Message', scalar(at(pod, 'status', 'message'))),
-      ...fact('Node', nodeName === '' ? null : link(nodeKind, '', nodeName)),
-      ...fact('Pod IP', scalar(at(pod, 'status', 'podIP'))),
+    fields: [
+      ...toField('Phase', scalar(at(pod, 'status', 'phase'))),
+      ...toField('Reason', scalar(at(pod, 'status', 'reason'))),
+      ...toField('Message', scalar(at(pod, 'status', 'message'))),
+      ...toField('Node', nodeName === '' ? null : link(nodeKind, '', nodeName)),
+      ...toField('Pod IP', scalar(at(pod, 'status', 'podIP'))),
       ...describeServiceAccount(pod, namespace),
-      ...fact('QoS class', scalar(at(pod, 'status', 'qosClass'))),
-      ...fact('Priority class', scalar(at(pod, 'spec', 'priorityClassName'))),
-      ...fact('Restart policy', scalar(at(pod, 'spec', 'restartPolicy'))),
+      ...toField('QoS class', scalar(at(pod, 'status', 'qosClass'))),
+      ...toField('Priority class', scalar(at(pod, 'spec', 'priorityClassName'))),
+      ...toField('Restart policy', scalar(at(pod, 'spec', 'restartPolicy'))),
     ],
     tables: [buildContainerTable(pod), ...buildVolumeTable(pod, namespace)],
   }
 }
 
-export function summarizeWorkload(object: KubeObject): Facts {
+export function summarizeWorkload(object: KubeObject): Summary {
   const namespace = object.metadata.namespace ?? ''
   const desired = numberAt(object, 'spec', 'replicas') ?? numberAt(object, 'status', 'desiredNumberScheduled')
-  const count = (term: string, ...names: readonly string[]): readonly Fact[] => {
+  const describeCount = (term: string, ...names: readonly string[]): readonly Field[] => {
     const value = names.map(name => numberAt(object, 'status', name)).find(number => number !== null)
-    return value === undefined || value === null ? [] : fact(term, text(String(value)))
+    return value === undefined || value === null ? [] : toField(term, text(String(value)))
   }
   return {
-    facts: [
-      ...fact('Desired', desired === null ? null : text(String(desired))),
-      ...count('Ready', 'readyReplicas', 'numberReady'),
-      ...count('Up to date', 'updatedReplicas', 'updatedNumberScheduled'),
-      ...count('Available', 'availableReplicas', 'numberAvailable'),
-      ...fact('Paused', at(object, 'spec', 'paused') === true ? chip('paused', 'warning') : null),
-      ...fact(
+    fields: [
+      ...toField('Desired', desired === null ? null : text(String(desired))),
+      ...describeCount('Ready', 'readyReplicas', 'numberReady'),
+      ...describeCount('Up to date', 'updatedReplicas', 'updatedNumberScheduled'),
+      ...describeCount('Available', 'availableReplicas', 'numberAvailable'),
+      ...toField('Paused', at(object, 'spec', 'paused') === true ? chip('paused', 'warning') : null),
+      ...toField(
         'Strategy',
         scalar(at(object, 'spec', 'strategy', 'type') ?? at(object, 'spec', 'updateStrategy', 'type')),
       ),
-      ...fact('Selector', ...toLabelParts(textsAt(object, 'spec', 'selector', 'matchLabels'))),
+      ...toField('Selector', ...toLabelParts(textsAt(object, 'spec', 'selector', 'matchLabels'))),
       ...describeServiceAccount(object, namespace),
     ],
     tables: [buildContainerTable(object), ...buildVolumeTable(object, namespace)],
   }
 }
 
-export function summarizeJob(job: KubeObject): Facts {
-  const { facts, tables } = summarizeWorkload(job)
+export function summarizeJob(job: KubeObject): Summary {
+  const { fields, tables } = summarizeWorkload(job)
   const counts = ['active', 'succeeded', 'failed'].flatMap(name => {
     const count = numberAt(job, 'status', name)
-    return count === null ? [] : fact(name[0]?.toUpperCase() + name.slice(1), text(String(count)))
+    return count === null ? [] : toField(name[0]?.toUpperCase() + name.slice(1), text(String(count)))
   })
   return {
-    facts: [...fact('Completions', scalar(at(job, 'spec', 'completions'))), ...counts, ...facts],
+    fields: [...toField('Completions', scalar(at(job, 'spec', 'completions'))), ...counts, ...fields],
     tables,
   }
 }
 
-export function summarizeCronJob(job: KubeObject): Facts {
-  const last = Date.parse(textAt(job, 'status', 'lastScheduleTime'))
+export function summarizeCronJob(cronJob: KubeObject): Summary {
+  const timestamp = Date.parse(textAt(cronJob, 'status', 'lastScheduleTime'))
   return {
-    facts: [
-      ...fact('Schedule', scalar(at(job, 'spec', 'schedule')), scalar(at(job, 'spec', 'timeZone'))),
-      ...fact('Last schedule', Number.isNaN(last) ? null : { type: 'time', timestamp: last }),
-      ...fact('Concurrency policy', scalar(at(job, 'spec', 'concurrencyPolicy'))),
-      ...describeServiceAccount(job, job.metadata.namespace ?? ''),
+    fields: [
+      ...toField(
+        'Schedule',
+        scalar(at(cronJob, 'spec', 'schedule')),
+        scalar(at(cronJob, 'spec', 'timeZone')),
+      ),
+      ...toField('Last schedule', Number.isNaN(timestamp) ? null : { type: 'time', timestamp }),
+      ...toField('Concurrency policy', scalar(at(cronJob, 'spec', 'concurrencyPolicy'))),
+      ...describeServiceAccount(cronJob, cronJob.metadata.namespace ?? ''),
     ],
-    tables: [buildContainerTable(job)],
+    tables: [buildContainerTable(cronJob)],
   }
 }
 
-function describeServiceAccount(object: KubeObject, namespace: string): readonly Fact[] {
+function describeServiceAccount(object: KubeObject, namespace: string): readonly Field[] {
   const name = textAt(podSpecOf(object), 'serviceAccountName')
-  return fact('Service account', name === '' ? null : link(serviceAccountKind, namespace, name))
+  return toField('Service account', name === '' ? null : link(serviceAccountKind, namespace, name))
 }
 
-export function toLabelParts(labels: Readonly<Record<string, string>> | null): readonly FactPart[] {
+export function toLabelParts(labels: Readonly<Record<string, string>> | null): readonly FieldPart[] {
   return Object.entries(labels ?? {}).map(([key, value]) => code(`${key}=${value}`))
 }
 
-function buildContainerTable(object: KubeObject): FactTable {
+function buildContainerTable(object: KubeObject): SummaryTable {
   const spec = podSpecOf(object)
   const isPod = object.kind === 'Pod'
   const rows = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(list =>
@@ -116,8 +120,12 @@ function buildContainerTable(object: KubeObject): FactTable {
       ]
     }),
   )
-  const state = isPod ? ['State', 'Restarts'] : []
-  return { title: 'Containers', columns: ['Name', ...state, 'Image', 'Ports', 'Requests', 'Limits'], rows }
+  const podColumns = isPod ? ['State', 'Restarts'] : []
+  return {
+    title: 'Containers',
+    columns: ['Name', ...podColumns, 'Image', 'Ports', 'Requests', 'Limits'],
+    rows,
+  }
 }
 
 function findContainerStatus(pod: KubeObject, name: string): unknown {
@@ -126,9 +134,9 @@ function findContainerStatus(pod: KubeObject, name: string): unknown {
     .find(status => textAt(status, 'name') === name)
 }
 
-function toStateChip(status: unknown): FactPart {
-  const waiting = textAt(status, 'state', 'waiting', 'reason')
-  if (waiting !== '') return chip(waiting, waiting === 'ContainerCreating' ? 'warning' : 'bad')
+function toStateChip(status: unknown): FieldPart {
+  const waitReason = textAt(status, 'state', 'waiting', 'reason')
+  if (waitReason !== '') return chip(waitReason, waitReason === 'ContainerCreating' ? 'warning' : 'bad')
   const exitCode = numberAt(status, 'state', 'terminated', 'exitCode')
   if (exitCode !== null)
     return chip(
@@ -148,15 +156,15 @@ function formatPorts(container: unknown): string {
     .join(', ')
 }
 
-function formatResources(container: unknown, part: string): string {
-  const resources = at(container, 'resources', part)
+function formatResources(container: unknown, requirement: string): string {
+  const resources = at(container, 'resources', requirement)
   if (!isMapping(resources)) return ''
   return Object.entries(resources)
     .map(([name, quantity]) => `${name} ${String(quantity)}`)
     .join(', ')
 }
 
-function buildVolumeTable(object: KubeObject, namespace: string): readonly FactTable[] {
+function buildVolumeTable(object: KubeObject, namespace: string): readonly SummaryTable[] {
   const rows = listAt(podSpecOf(object), 'volumes').map(volume => {
     const type = isMapping(volume) ? (Object.keys(volume).find(key => key !== 'name') ?? '') : ''
     return [[code(textAt(volume, 'name'))], [text(type)], describeVolumeSource(volume, namespace)]
@@ -164,7 +172,7 @@ function buildVolumeTable(object: KubeObject, namespace: string): readonly FactT
   return rows.length === 0 ? [] : [{ title: 'Volumes', columns: ['Name', 'Type', 'Source'], rows }]
 }
 
-function describeVolumeSource(volume: unknown, namespace: string): readonly FactPart[] {
+function describeVolumeSource(volume: unknown, namespace: string): readonly FieldPart[] {
   const sources = [
     { kind: configMapKind, name: textAt(volume, 'configMap', 'name') },
     { kind: secretKind, name: textAt(volume, 'secret', 'secretName') },

@@ -45,16 +45,16 @@ export function getAxisPosition({ start, end }: Axis, timestamp: number): number
 }
 
 const steps = [1, 2, 5, 10, 15, 30, 60, 120, 240, 360, 720, 1440, 2880, 10_080, 43_200, 129_600, 525_600].map(
-  count => count * minute,
+  minutes => minutes * minute,
 )
 const maxTicks = 7
 
 /** Returns tick timestamps, aligned to round local times. */
 export function getTicks({ start, end }: Axis): readonly number[] {
   const step = steps.find(candidate => (end - start) / candidate <= maxTicks) ?? (end - start) / maxTicks
-  const offset = new Date(start).getTimezoneOffset() * minute
+  const zoneOffset = new Date(start).getTimezoneOffset() * minute
   const ticks: number[] = []
-  for (let tick = Math.ceil((start - offset) / step) * step + offset; tick <= end; tick += step)
+  for (let tick = Math.ceil((start - zoneOffset) / step) * step + zoneOffset; tick <= end; tick += step)
     ticks.push(tick)
   return ticks
 }

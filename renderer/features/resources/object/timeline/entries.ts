@@ -42,8 +42,8 @@ export function buildTimeline(
 
 /** Drops the oldest observed revision, which is the initial state rather than a change. */
 function omitInitialRevision(revisions: readonly Revision[]): readonly Revision[] {
-  const first = revisions.findLast(({ origin }) => origin === 'observed')
-  return revisions.filter(revision => revision !== first)
+  const initialRevision = revisions.findLast(({ origin }) => origin === 'observed')
+  return revisions.filter(revision => revision !== initialRevision)
 }
 
 /** Ongoing entries use their start time, so that they do not always sort first. */
@@ -118,14 +118,14 @@ function getContainerEntries(object: KubeObject): readonly TimelineEntry[] {
 }
 
 function getTerminatedEntries(name: string, run: unknown, key: string): readonly TimelineEntry[] {
-  const started = Date.parse(textAt(run, 'startedAt'))
-  const finished = Date.parse(textAt(run, 'finishedAt'))
-  if (Number.isNaN(started) || Number.isNaN(finished)) return []
+  const startedAt = Date.parse(textAt(run, 'startedAt'))
+  const finishedAt = Date.parse(textAt(run, 'finishedAt'))
+  if (Number.isNaN(startedAt) || Number.isNaN(finishedAt)) return []
   const code = numberAt(run, 'exitCode') ?? 0
   return [
     {
-      ...createEntry('container', `${name} ${key} ${started}`, name, started),
-      to: finished,
+      ...createEntry('container', `${name} ${key} ${startedAt}`, name, startedAt),
+      to: finishedAt,
       tone: code === 0 ? null : 'bad',
       title: `${name} exited with code ${code}`,
       detail: [textAt(run, 'reason'), textAt(run, 'message')].filter(text => text !== '').join(': '),
@@ -134,12 +134,12 @@ function getTerminatedEntries(name: string, run: unknown, key: string): readonly
 }
 
 function getRunningEntries(name: string, status: unknown, restarts: number): readonly TimelineEntry[] {
-  const started = Date.parse(textAt(status, 'state', 'running', 'startedAt'))
-  if (Number.isNaN(started)) return []
+  const startedAt = Date.parse(textAt(status, 'state', 'running', 'startedAt'))
+  if (Number.isNaN(startedAt)) return []
   const isReady = at(status, 'ready') === true
   return [
     {
-      ...createEntry('container', `${name} running`, name, started),
+      ...createEntry('container', `${name} running`, name, startedAt),
       to: null,
       tone: isReady ? 'good' : 'warning',
       title: `${name} started`,

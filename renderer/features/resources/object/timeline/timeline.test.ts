@@ -5,8 +5,8 @@ import { buildLanes, createAxis, getAxisPosition, getDefaultSpan, getTicks } fro
 import { buildTimeline, type TimelineEntry } from './entries.ts'
 
 const now = Date.parse('2026-12-01T10:00:00Z')
-const ago = (minutes: number) => now - minutes * 60_000
-const timestampAgo = (minutes: number) => new Date(ago(minutes)).toISOString()
+const minutesAgo = (minutes: number) => now - minutes * 60_000
+const timestampAgo = (minutes: number) => new Date(minutesAgo(minutes)).toISOString()
 
 const event = (overrides: Partial<EventRecord>): EventRecord => ({
   id: 'e',
@@ -16,8 +16,8 @@ const event = (overrides: Partial<EventRecord>): EventRecord => ({
   source: 'kubelet, node-1',
   fieldPath: '',
   count: 1,
-  firstSeen: ago(5),
-  lastSeen: ago(5),
+  firstSeen: minutesAgo(5),
+  lastSeen: minutesAgo(5),
   ...overrides,
 })
 const revision = (overrides: Partial<Revision>): Revision => ({
@@ -25,7 +25,7 @@ const revision = (overrides: Partial<Revision>): Revision => ({
   origin: 'observed',
   part: 'object',
   label: 'resourceVersion 1',
-  timestamp: ago(1),
+  timestamp: minutesAgo(1),
   managers: [],
   isStatusOnly: false,
   ...overrides,
@@ -60,9 +60,14 @@ describe('buildTimeline', () => {
   const entries = buildTimeline(
     pod,
     [
-      revision({ id: '2', timestamp: ago(1) }),
-      revision({ id: '1', timestamp: ago(30) }),
-      revision({ id: 'k', origin: 'stored', timestamp: ago(50), label: 'ReplicaSet web-1, revision 1' }),
+      revision({ id: '2', timestamp: minutesAgo(1) }),
+      revision({ id: '1', timestamp: minutesAgo(30) }),
+      revision({
+        id: 'k',
+        origin: 'stored',
+        timestamp: minutesAgo(50),
+        label: 'ReplicaSet web-1, revision 1',
+      }),
     ],
     [
       event({
@@ -71,7 +76,7 @@ describe('buildTimeline', () => {
         reason: 'BackOff',
         fieldPath: 'spec.containers{main}',
         count: 7,
-        firstSeen: ago(8),
+        firstSeen: minutesAgo(8),
       }),
     ],
   )
@@ -94,9 +99,9 @@ describe('buildTimeline', () => {
   })
 
   test('marks failures and warnings', () => {
-    const tone = (title: string) => entries.find(entry => entry.title === title)?.tone
+    const toneOf = (title: string) => entries.find(entry => entry.title === title)?.tone
     expect(
-      ['main exited with code 137', 'Ready became False', 'BackOff · main', 'Pod created'].map(tone),
+      ['main exited with code 137', 'Ready became False', 'BackOff · main', 'Pod created'].map(toneOf),
     ).toEqual(['bad', 'bad', 'warning', null])
   })
 
@@ -120,7 +125,16 @@ test('returns an empty timeline for a malformed object', () => {
 
 describe('axis', () => {
   const entryAt = (minutes: number): TimelineEntry => ({
-    id: String(minutes), type: 'event', lane: 'Pulled', tone: null, title: '', detail: '', count: 1, source: '', from: ago(minutes), to: ago(minutes),
+    id: String(minutes),
+    type: 'event',
+    lane: 'Pulled',
+    tone: null,
+    title: '',
+    detail: '',
+    count: 1,
+    source: '',
+    from: minutesAgo(minutes),
+    to: minutesAgo(minutes),
   })
 
   test('defaults to the shortest span that fits the events', () => {
@@ -133,7 +147,7 @@ describe('axis', () => {
   test('fits every entry with at most 8 ticks when the span is "all"', () => {
     for (const minutes of [3, 50, 600, 20_000, 900_000]) {
       const axis = createAxis('all', [entryAt(minutes)], now)
-      expect(getAxisPosition(axis, ago(minutes))).toBeGreaterThan(0)
+      expect(getAxisPosition(axis, minutesAgo(minutes))).toBeGreaterThan(0)
       const ticks = getTicks(axis)
       expect(ticks.length).toBeGreaterThanOrEqual(1)
       expect(ticks.length).toBeLessThanOrEqual(8)

@@ -18,15 +18,15 @@ export function YamlTab() {
   const [showManagedFields, setShowManagedFields] = useState(settings.showsManagedFields)
   const [showBlame, setShowBlame] = useState(false)
   const [line, setLine] = useState(1)
-  const document = useMemo(() => createYamlDocument(object, showManagedFields), [object, showManagedFields])
+  const yaml = useMemo(() => createYamlDocument(object, showManagedFields), [object, showManagedFields])
   const notes = useNotes()
-  const noteAt = (lineNumber: number) => notes.at(document.pathAt(lineNumber))
+  const noteAt = (lineNumber: number) => notes.at(yaml.pathAt(lineNumber))
   const blameAt = (lineNumber: number) => {
-    const names = new Set(notes.owners(document.pathAt(lineNumber)).map(owner => owner.manager))
+    const names = new Set(notes.owners(yaml.pathAt(lineNumber)).map(owner => owner.manager))
     return [...names].join(', ')
   }
   const { containerRef, viewer } = useViewer(
-    document.text,
+    yaml.text,
     { label: `YAML of ${visibleText(ref.name)}`, noteAt, blameAt, onLineChange: setLine },
     settings,
   )
@@ -50,8 +50,8 @@ export function YamlTab() {
           </Button>
         )}
         <span className="spacer" />
-        <span className="hint-text">{`${document.text.length.toLocaleString()} characters`}</span>
-        <Button onPress={() => void copyText(document.text, 'the YAML')}>Copy</Button>
+        <span className="hint-text">{`${yaml.text.length.toLocaleString()} characters`}</span>
+        <Button onPress={() => void copyText(yaml.text, 'the YAML')}>Copy</Button>
       </div>
       <div ref={containerRef} className="editor-area" />
       <Note note={noteAt(line)} />
@@ -61,8 +61,8 @@ export function YamlTab() {
 
 function useNotes(): FieldNotes {
   const { context, object } = useSubject()
-  const value = useSchema(context, object)
-  return useMemo(() => new FieldNotes(value, object), [value, object])
+  const schema = useSchema(context, object)
+  return useMemo(() => new FieldNotes(schema, object), [schema, object])
 }
 
 /** Handles a shortcut anywhere in the active view, ahead of the object page's shortcuts. */

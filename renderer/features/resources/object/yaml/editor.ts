@@ -133,7 +133,7 @@ function createBlameGutter({ blameAt }: ViewerOptions): Extension {
   })
 }
 
-class ModeWidget extends WidgetType {
+class FileModeWidget extends WidgetType {
   readonly #text: string
 
   constructor(text: string) {
@@ -142,7 +142,7 @@ class ModeWidget extends WidgetType {
   }
 
   override eq(other: WidgetType): boolean {
-    return other instanceof ModeWidget && other.#text === this.#text
+    return other instanceof FileModeWidget && other.#text === this.#text
   }
 
   override toDOM(): HTMLElement {
@@ -153,7 +153,7 @@ class ModeWidget extends WidgetType {
   }
 }
 
-const modeField = /^\s*(?:- )?(?:defaultMode|mode): (\d+)$/
+const fileModePattern = /^\s*(?:- )?(?:defaultMode|mode): (\d+)$/
 
 /** Shows the octal form after each file mode, since the API stores modes in decimal. */
 const fileModes = viewportDecorations(decorateFileModes)
@@ -163,9 +163,9 @@ function decorateFileModes(view: EditorView): DecorationSet {
   for (const { from, to } of view.visibleRanges) {
     for (let position = from; position <= to; ) {
       const line = view.state.doc.lineAt(position)
-      const mode = modeField.exec(line.text)?.[1]
+      const mode = fileModePattern.exec(line.text)?.[1]
       if (mode !== undefined) {
-        const widget = new ModeWidget(`(0${Number(mode).toString(8)})`)
+        const widget = new FileModeWidget(`(0${Number(mode).toString(8)})`)
         marks.push(Decoration.widget({ widget, side: 1 }).range(line.to))
       }
       position = line.to + 1

@@ -7,8 +7,8 @@ import { at, fieldsOf, listAt, type Resource, stringsOf, textAt, toResource } fr
 import { pluralize } from '#shared/text/index.ts'
 import { useSubject } from '../../subject.ts'
 import { BackendSection } from '../BackendSection.tsx'
-import { FactTableView } from '../FactView.tsx'
-import { chip, code, type FactTable, text } from '../fact.ts'
+import { TableView } from '../FactView.tsx'
+import { chip, code, type SummaryTable, text } from '../fact.ts'
 import { useObjectList } from '../useObjectList.ts'
 import styles from './Crd.module.css'
 import { SchemaFields } from './SchemaFields.tsx'
@@ -27,7 +27,7 @@ export function CrdSections(): ReactNode {
     servedResources?.find(({ version }) => version === getStorageVersion(object)) ?? servedResources?.[0]
   return (
     <>
-      <FactTableView
+      <TableView
         table={buildVersionTable(object)}
         actions={listResource && <Instances resource={toResource(listResource)} />}
       />
@@ -42,7 +42,7 @@ export function CrdSections(): ReactNode {
   )
 }
 
-function buildVersionTable(crd: unknown): FactTable {
+function buildVersionTable(crd: unknown): SummaryTable {
   const storedVersions = stringsOf(at(crd, 'status', 'storedVersions'))
   const rows = listAt(crd, 'spec', 'versions').map(version => {
     const name = textAt(version, 'name')
@@ -67,11 +67,11 @@ function buildVersionTable(crd: unknown): FactTable {
 function Instances({ resource }: { readonly resource: Resource }): ReactNode {
   const { context } = useSubject()
   const { total, gap } = useObjectList(resource, '')
-  const count = pluralize(total, 'instance')
-  const partialLabel = total === 0 ? 'Instances' : `At least ${count}`
+  const countLabel = pluralize(total, 'instance')
+  const partialLabel = total === 0 ? 'Instances' : `At least ${countLabel}`
   return (
     <a href={addressOf.list(context, resource)} title={gap ?? undefined}>
-      {gap === null ? count : partialLabel}
+      {gap === null ? countLabel : partialLabel}
     </a>
   )
 }
@@ -116,7 +116,7 @@ function Schema(): ReactNode {
           <SchemaFields key={version} schema={schema} isRoot />
         )}
       </Section>
-      <FactTableView
+      <TableView
         table={{
           title: `Validation rules of ${version}`,
           columns: ['Field', 'Rule', 'Message'],

@@ -22,8 +22,8 @@ export function ContainerUsageTable({ containers, total, subject }: ContainerUsa
       className: styles.name,
       cell: row => ('name' in row ? renderName(row) : totalName),
     },
-    ...usageColumns('CPU', 'cpu'),
-    ...usageColumns('Memory', 'memory'),
+    ...buildUsageColumns('CPU', 'cpu'),
+    ...buildUsageColumns('Memory', 'memory'),
   ]
   return (
     <ScrollGroup className={objectStyles.tableContainer} aria-label="Usage by container">
@@ -40,7 +40,7 @@ export function ContainerUsageTable({ containers, total, subject }: ContainerUsa
 /** A container, or the total. */
 type UsageRow = ContainerResourceUsage | ComputeUsage
 
-function usageColumns(title: string, unit: Unit): DataColumn<UsageRow>[] {
+function buildUsageColumns(title: string, unit: Unit): DataColumn<UsageRow>[] {
   const numeric = { className: styles.number, headerClassName: styles.number }
   const isInit = (row: UsageRow) => 'type' in row && row.type === 'init'
   return [

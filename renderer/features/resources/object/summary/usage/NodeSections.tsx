@@ -47,9 +47,9 @@ function NodeBars({ node }: { readonly node: NodeUsage }) {
           lines={[
             {
               name: 'running',
-              text: `${node.pods} · ${formatShare(node.pods, pods)}`,
-              share: node.pods / pods,
-              variant: levelOf(node.pods / pods),
+              text: `${node.podCount} · ${formatShare(node.podCount, pods)}`,
+              share: node.podCount / pods,
+              variant: levelOf(node.podCount / pods),
             },
           ]}
         />
@@ -87,20 +87,20 @@ function formatCapacity(node: NodeUsage, unit: 'cpu' | 'memory', name: string): 
 function buildBarLines(node: NodeUsage, unit: 'cpu' | 'memory'): readonly BarLine[] {
   const allocatableValue = node.allocatable[unit]
   const { used, requests, limits } = node[unit]
-  const line = (name: string, value: number | null, isUsage: boolean): BarLine => {
+  const toBar = (name: string, value: number | null, isUsage: boolean): BarLine => {
     const share =
       value === null || allocatableValue === null || allocatableValue === 0 ? null : value / allocatableValue
-    const level = isUsage ? levelOf(share ?? 0) : (share ?? 0) > 1 ? 'warning' : 'reserved'
+    const variant = isUsage ? levelOf(share ?? 0) : (share ?? 0) > 1 ? 'warning' : 'reserved'
     const percent =
       value === null || allocatableValue === null ? '' : ` · ${formatShare(value, allocatableValue)}`
     return {
       name,
       text: value === null ? 'unknown' : value === 0 ? 'none' : `${formatUsage(unit, value)}${percent}`,
       share,
-      variant: level,
+      variant,
     }
   }
-  return [line('used', used, true), line('requested', requests, false), line('limits', limits, false)]
+  return [toBar('used', used, true), toBar('requested', requests, false), toBar('limits', limits, false)]
 }
 
 const podResource = { group: '', version: 'v1', resource: 'pods' }
@@ -111,12 +111,12 @@ function PodTable({ usage }: { readonly usage: ObjectUsage }) {
   const { context } = useSubject()
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const rows = useMemo(() => usage.podList.map(toRow), [usage.podList])
-  if (usage.pods.state === 'unreadable')
-    return <p className="help-text">{usage.pods.error?.message ?? 'Could not list Pods.'}</p>
+  if (usage.podSource.state === 'unreadable')
+    return <p className="help-text">{usage.podSource.error?.message ?? 'Could not list Pods.'}</p>
   if (rows.length === 0)
     return (
       <p className="help-text">
-        {usage.pods.state === 'loading' ? 'Loading Pods…' : 'No Pods on this node.'}
+        {usage.podSource.state === 'loading' ? 'Loading Pods…' : 'No Pods on this node.'}
       </p>
     )
   const open = ({ namespace, name }: LocalRow) =>

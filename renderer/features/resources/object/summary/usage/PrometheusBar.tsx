@@ -99,14 +99,14 @@ interface ConnectPromptProps {
 
 function ConnectPrompt({ services, onConnect }: ConnectPromptProps) {
   const { context } = useSubject()
-  const name = useContextEntry(context)?.label ?? context
+  const contextName = useContextEntry(context)?.label ?? context
   const [selectedId, setSelectedId] = useState(services[0]?.id ?? '')
   const service = services.find(({ id }) => id === selectedId) ?? services[0]
   if (service === undefined) return null
   return (
     <Panel>
       <p className="help-text">
-        {`Prometheus (${formatService(service)}) may have older CPU and memory metrics. Gatehouse can send read-only queries to it with your credentials, through the API server proxy of ${name}. Your choice is saved for this context.`}
+        {`Prometheus (${formatService(service)}) may have older CPU and memory metrics. Gatehouse can send read-only queries to it with your credentials, through the API server proxy of ${contextName}. Your choice is saved for this context.`}
       </p>
       <div className="button-row">
         {services.length > 1 && (

@@ -40,10 +40,12 @@ function UsageCharts({ usage, subject }: UsageChartsProps) {
   const prometheus = useStream('usage.prometheus', { context }).value
   const history = useCall('usage.history', range === 'live' ? null : { context, ref, range })
   const isLive = range === 'live'
-  const lines = isLive ? usage.lines : sortByContainer(history.value?.series ?? [], usage)
+  const lines = isLive ? usage.series : sortByContainer(history.value?.series ?? [], usage)
   const times = isLive ? usage.times : (history.value?.times ?? [])
-  const names = lines.map(({ name }) => name)
-  const visibleLines = names.includes(container) ? lines.filter(({ name }) => name === container) : lines
+  const containerNames = lines.map(({ name }) => name)
+  const visibleLines = containerNames.includes(container)
+    ? lines.filter(({ name }) => name === container)
+    : lines
   const [firstLine] = visibleLines
   const bounds =
     firstLine !== undefined && visibleLines.length === 1 ? getBounds(usage, subject, firstLine) : noBounds
@@ -57,14 +59,14 @@ function UsageCharts({ usage, subject }: UsageChartsProps) {
       aside={subject.type === 'workload' ? formatPodCount(usage.totalPods) : undefined}
       actions={
         <>
-          {names.length > 1 && (
+          {containerNames.length > 1 && (
             <Select
               label="Container"
               options={[
                 { id: allContainers, label: 'all' },
-                ...names.map(name => ({ id: name, label: name })),
+                ...containerNames.map(name => ({ id: name, label: name })),
               ]}
-              value={names.includes(container) ? container : allContainers}
+              value={containerNames.includes(container) ? container : allContainers}
               onChange={setContainer}
             />
           )}
@@ -135,7 +137,11 @@ interface EmptyChartProps {
   readonly isLoading: boolean
 }
 
-function EmptyChart({ usage: { metrics, lines, pods, totalPods }, isLive, isLoading }: EmptyChartProps) {
+function EmptyChart({
+  usage: { metrics, series, podSource, totalPods },
+  isLive,
+  isLoading,
+}: EmptyChartProps) {
   if (!isLive)
     return (
       <p className="help-text">
@@ -143,10 +149,10 @@ function EmptyChart({ usage: { metrics, lines, pods, totalPods }, isLive, isLoad
       </p>
     )
   if (metrics.state !== 'live') return null
-  if (lines.length > 0)
+  if (series.length > 0)
     return <p className="help-text">Charts appear after the second sample, in about 15 seconds.</p>
   // The count is also zero while Pods are loading or cannot be read.
-  if (totalPods === 0 && pods.state !== 'live') return null
+  if (totalPods === 0 && podSource.state !== 'live') return null
   return (
     <p className="help-text">
       {totalPods === 0

@@ -14,9 +14,9 @@ export function getUsageSubject(object: KubeObject): UsageSubject | null {
   if (group === '' && kind === 'Pod') return { type: 'pod', labelSelector: '' }
   if (group === '' && kind === 'Node') return { type: 'node', labelSelector: '' }
   if (group === '' && kind === 'Namespace') return { type: 'namespace', labelSelector: '' }
-  const isController = group === '' && kind === 'ReplicationController'
+  const hasMapSelector = group === '' && kind === 'ReplicationController'
   if (kindInfo({ group, kind }).podTemplate === undefined) return null
-  const selector = isController
+  const selector = hasMapSelector
     ? mapSelector(object, 'spec', 'selector')
     : selectorAt(object, 'spec', 'selector')
   // An empty selector would match every Pod in the namespace.
