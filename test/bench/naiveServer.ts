@@ -16,7 +16,7 @@ export interface NaiveUiServer {
 /** Serves the naive baseline UI and proxies its API requests. */
 export async function serveNaiveUi(apiServerUrl: string): Promise<NaiveUiServer> {
   const { outputFiles } = await build({
-    entryPoints: [join(import.meta.dirname, 'usualPage.ts')],
+    entryPoints: [join(import.meta.dirname, 'naivePage.ts')],
     bundle: true,
     minify: true,
     write: false,

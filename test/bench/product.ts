@@ -85,7 +85,7 @@ export async function startFakeCluster(
 ): Promise<FakeCluster> {
   const service = await startService(process.execPath, [
     '--disable-warning=ExperimentalWarning',
-    join(import.meta.dirname, 'crowd.ts'),
+    join(import.meta.dirname, 'fakeClusterServer.ts'),
     `--pods=${pods}`,
     `--churn=${churn}`,
     ...Object.entries(options).map(([name, value]) => `--${name}=${value}`),

@@ -1,7 +1,7 @@
 /** Compares predicted server-side apply results with dry runs on a real API server. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { consentTo } from '#main/cluster/session/index.ts'
-import { formatServerPath } from '#shared/apiserver/apply/pathText.ts'
+import { formatServerPath } from '#shared/apiserver/apply/formatServerPath.ts'
 import { predictApply } from '#shared/apiserver/apply/predict.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { compare, listChanges, type Shape, shapeFromSchema } from '#shared/diff/index.ts'

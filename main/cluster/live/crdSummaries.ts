@@ -1,7 +1,7 @@
 import { fieldsOf, type KubeObject, listAt, type ObjectListState } from '#shared/kube/index.ts'
-import { defineSummaryStore } from './factStore.ts'
 import { KindWatch, type KindWatchOptions } from './kindWatch.ts'
 import type { Sources } from './sources.ts'
+import { defineSummaryStore } from './summaryStore.ts'
 
 const group = 'apiextensions.k8s.io'
 const kind = 'CustomResourceDefinition'

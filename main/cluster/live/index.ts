@@ -5,7 +5,6 @@
  */
 
 export { CrdSummaryWatch } from './crdSummaries.ts'
-export { defineSummaryStore, SummaryStore } from './factStore.ts'
 export { KindWatch, type KindWatchOptions } from './kindWatch.ts'
 export { getListSource, type ListedObjects } from './listedObjects.ts'
 export { LiveView, type LiveViewOptions, type ViewDependencies } from './liveView.ts'
@@ -20,4 +19,5 @@ export {
   streamChanges,
 } from './sharedState.ts'
 export { createSources, type Sources } from './sources.ts'
+export { defineSummaryStore, SummaryStore } from './summaryStore.ts'
 export { type LiveQuery, WatchSet } from './watchSet.ts'

@@ -2,9 +2,9 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { SharedWatch, StoreFactory, Watches } from '#main/cluster/watch/index.ts'
 import type { OverviewSource } from '#shared/ipc/index.ts'
 import { type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
-import type { SummaryStore } from './factStore.ts'
 import { loadStateOf, missingKindState } from './loadState.ts'
 import { NamespaceFallback } from './namespaceFallback.ts'
+import type { SummaryStore } from './summaryStore.ts'
 
 export interface KindQuery<Summary> {
   readonly group: string

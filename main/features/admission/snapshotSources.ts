@@ -1,5 +1,8 @@
 import type { LiveQuery, Sources } from '#main/cluster/live/index.ts'
-import { createDefaultNamespace, createDefaultServiceAccount } from '#shared/admission/trace/reconciled.ts'
+import {
+  createDefaultNamespace,
+  createDefaultServiceAccount,
+} from '#shared/admission/trace/controlPlaneDefaults.ts'
 import { type AppErrorBody, notInSnapshot } from '#shared/errors/index.ts'
 import {
   itemsOf,

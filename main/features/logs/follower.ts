@@ -16,7 +16,7 @@ import type { ContainerRecord } from './pods.ts'
 import { type LogQuery, type ReadLogResult, readLog } from './readLog.ts'
 import { SeenLines } from './seenLines.ts'
 import type { TailInput } from './tailMerge.ts'
-import { type LineTime, TimestampParser } from './times.ts'
+import { type LineTime, TimestampParser } from './timestamps.ts'
 
 /** Receives a follower's lines, markers and phase changes. */
 export interface SourceSink {

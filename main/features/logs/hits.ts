@@ -1,11 +1,11 @@
 import type { Slicer } from '#main/cluster/watch/index.ts'
 import type { TextMatcher } from '#shared/logs/filter.ts'
 import { markCode } from './block.ts'
+import { ClockThrottle } from './clockThrottle.ts'
 import { toSearchText } from './decodeLine.ts'
 import type { LineStore } from './lineStore.ts'
 import { NumberList } from './numberList.ts'
 import type { Selection } from './selection.ts'
-import { ClockThrottle } from './stride.ts'
 
 /** Finds search matches in a selection incrementally, yielding to the event loop. */
 export class SearchHits {

@@ -4,7 +4,7 @@ import { LineSplitter } from './lineSplitter.ts'
 import { LineStore } from './lineStore.ts'
 import { NumberList } from './numberList.ts'
 import { SeenLines } from './seenLines.ts'
-import { TimestampParser } from './times.ts'
+import { TimestampParser } from './timestamps.ts'
 
 describe('LineSplitter', () => {
   const split = (parts: readonly string[], maxBytes = 1000) => {

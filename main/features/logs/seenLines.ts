@@ -1,4 +1,4 @@
-import type { LineTime } from './times.ts'
+import type { LineTime } from './timestamps.ts'
 
 /** Each hash takes eight bytes. */
 const maxHashesPerSecond = 500_000

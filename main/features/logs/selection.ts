@@ -2,10 +2,10 @@ import type { Slicer } from '#main/cluster/watch/index.ts'
 import { ContextLines } from '#shared/logs/contextLines.ts'
 import type { CompiledFilter } from '#shared/logs/filter.ts'
 import { type Block, levelName, markCode } from './block.ts'
+import { ClockThrottle } from './clockThrottle.ts'
 import { toSearchText } from './decodeLine.ts'
 import type { LineStore } from './lineStore.ts'
 import { NumberList } from './numberList.ts'
-import { ClockThrottle } from './stride.ts'
 
 /** The entries that pass a filter, computed incrementally. */
 export interface Selection {

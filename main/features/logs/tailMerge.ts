@@ -1,6 +1,6 @@
 import type { Slicer } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
-import type { LineTime } from './times.ts'
+import type { LineTime } from './timestamps.ts'
 
 export interface TailLine {
   readonly bytes: Buffer

@@ -8,8 +8,8 @@ import { mapState, type StreamFactory, shareStream } from '#main/cluster/live/in
 import type { FailureReport, HandlersOf } from '#shared/ipc/index.ts'
 import { type ControlPlaneOptions, watchControlPlane } from './controlPlane.ts'
 import { getControlPlaneFailures } from './failures.ts'
+import { watchInventory } from './inventory.ts'
 import { listTlsCertificates } from './tlsSecrets.ts'
-import { watchInventory } from './view.ts'
 
 interface OverviewOptions extends ControlPlaneOptions {
   readonly contexts: OpenContexts

@@ -16,7 +16,7 @@ import {
   toPodUsage,
   toUsageValues,
   type UsageTotals,
-} from './tallies.ts'
+} from './totals.ts'
 
 const maxNodes = 5000
 const maxNamespaces = 5000

@@ -21,7 +21,7 @@ import {
   toNodeUsage,
   toPodUsage,
   toUsageValues,
-} from './tallies.ts'
+} from './totals.ts'
 
 const debounceMs = 1000
 const maxPods = 500

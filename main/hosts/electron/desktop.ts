@@ -17,9 +17,9 @@ import { showMenuBar } from './menuBar.ts'
 import { registerScheme, servePage } from './protocol.ts'
 import { lockDown } from './security.ts'
 import { closeBeforeQuit, guardQuit } from './shutdown.ts'
-import { WindowStateStore } from './stateFile.ts'
 import { syncNativeTheme } from './theme.ts'
 import { Updates } from './updates.ts'
+import { WindowStateStore } from './windowStateStore.ts'
 import { Windows } from './windows.ts'
 
 /** The part of the engine that the desktop host needs. */

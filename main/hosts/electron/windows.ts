@@ -8,9 +8,9 @@ import { confirmAndOpenLink } from './openLink.ts'
 import { pickPaths } from './pick.ts'
 import { type NewRequest, RequestQueue } from './requests.ts'
 import { findTargetWindow, type RoutedWindow, SignInRouter } from './routing.ts'
-import type { WindowStateStore } from './stateFile.ts'
 import { connectWindow } from './transport.ts'
 import { bringToFront, type OpenedWindow, openWindow } from './window.ts'
+import type { WindowStateStore } from './windowStateStore.ts'
 
 interface AppWindow extends OpenedWindow {
   /** Identifies the window's saved position, tabs and dock. */

@@ -1,6 +1,6 @@
 import { DockTable, EmptyState } from '#renderer/components/ui/index.ts'
 import { useForwards } from '#renderer/platform/live/index.ts'
-import { ForwardRows } from './ForwardRow.tsx'
+import { ForwardRows } from './ForwardRows.tsx'
 
 const columns = ['Target', 'State', 'Local address', 'Context', 'Pod', 'Connections', 'Bytes sent / received']
 

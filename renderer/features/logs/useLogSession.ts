@@ -5,7 +5,7 @@ import type { LogParams } from '#renderer/routing/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { type LogFeedState, useLogFeed } from './feed/useLogFeed.ts'
-import { createMatcher, getPatternError } from './lines/hits.ts'
+import { createMatcher, getPatternError } from './lines/matcher.ts'
 import type { TextRange } from './lines/segments.ts'
 import { buildSourceTags, type SourceTag } from './lines/sources.ts'
 

@@ -13,9 +13,9 @@ import {
   rule,
   webhooks,
 } from '#test/support/admission/traceCluster.ts'
+import { createDefaultServiceAccount } from './controlPlaneDefaults.ts'
 import { describePodCause, findUnmodeledKind, formatPodHeadline } from './headline.ts'
 import { traceWithPods } from './podTrace.ts'
-import { createDefaultServiceAccount } from './reconciled.ts'
 
 const deployment = json({
   apiVersion: 'apps/v1',

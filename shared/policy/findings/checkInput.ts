@@ -34,7 +34,7 @@ import {
 } from '#shared/kube/index.ts'
 import { createFixDiff, createObjectDiff } from './change.ts'
 import type { ExpressionProvider } from './expressions.ts'
-import type { SampleRun } from './trials.ts'
+import type { SampleRun } from './sampleEvaluator.ts'
 
 /** The cluster data for checks. Unreadable data produces no findings and is never reported as missing. */
 export interface FindingSources extends WebhookSnapshot, PolicySnapshot, HealthSources {

@@ -18,11 +18,11 @@ import { checkDeclarations } from './checks/declarations.ts'
 import { checkEngines, getEngineNotes } from './checks/engines.ts'
 import { checkPolicyEntries, checkWebhookEntries, getUncheckedNotes } from './checks/entries.ts'
 import { checkExpressionsStatically, getSkippedExpressionNotes } from './checks/expressions.ts'
-import { checkObservedCalls } from './checks/measured.ts'
 import { checkMutations } from './checks/mutations.ts'
+import { checkObservedCalls } from './checks/observedCalls.ts'
 import { checkParameters } from './checks/parameters.ts'
 import { checkRules } from './checks/rules.ts'
-import { checkSampleRuns } from './checks/trials.ts'
+import { checkSampleRuns } from './checks/sampleRuns.ts'
 import { checkApiVersions } from './checks/versions.ts'
 
 const checks: readonly Check[] = [

@@ -4,7 +4,7 @@ import {
   createDefaultNamespace,
   createDefaultServiceAccount,
   withControlPlaneFields,
-} from '#shared/admission/trace/reconciled.ts'
+} from '#shared/admission/trace/controlPlaneDefaults.ts'
 import type { ClusterState, Operation, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   at,

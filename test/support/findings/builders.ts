@@ -7,7 +7,7 @@ import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import { ExpressionCache } from '#shared/policy/findings/cache.ts'
 import type { FindingSources } from '#shared/policy/findings/checkInput.ts'
 import { runChecks } from '#shared/policy/findings/runChecks.ts'
-import type { SampleRun } from '#shared/policy/findings/trials.ts'
+import type { SampleRun } from '#shared/policy/findings/sampleEvaluator.ts'
 import { endpointSlice, knownList, namespace, servedApis, service } from '../admission/cluster.ts'
 import { createEngineTestCluster } from '../admission/engines.ts'
 

@@ -5,9 +5,9 @@ import type { Clock } from '#shared/async/index.ts'
 import type { CheckInput } from '#shared/policy/findings/checkInput.ts'
 import { ObservedCalls } from '../health/calls.ts'
 import { CertificateProber, type OpenPort } from '../health/certificateProber.ts'
-import { ServingCertificates } from '../health/serving.ts'
+import { ServingCertificates } from '../health/servingCertificates.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
-import { SampleRunner } from './trials.ts'
+import { SampleRunner } from './sampleRunner.ts'
 
 const notProbedNote =
   'Serving certificates were read from Secrets. The certificates that the webhooks actually present were not checked.'

@@ -3,7 +3,7 @@ import { itemsOf, type KubeObject, type ObjectQuery } from '#shared/kube/index.t
 import { ExpressionCache } from '#shared/policy/findings/cache.ts'
 import { toSerializable } from '#shared/policy/findings/expressions.ts'
 import { matchesConditions } from '#shared/policy/findings/probeConditions.ts'
-import { SampleEvaluator } from '#shared/policy/findings/trials.ts'
+import { SampleEvaluator } from '#shared/policy/findings/sampleEvaluator.ts'
 import type { ClusterStateStore } from '../trace/stateStore.ts'
 import {
   type FindingJob,

@@ -2,7 +2,7 @@ import type { FindingObject } from '#shared/admission/findings/types.ts'
 import type { ObjectQuery, ResourceInfo } from '#shared/kube/index.ts'
 import type { ExpressionSet, ExpressionTexts } from '#shared/policy/findings/expressions.ts'
 import type { Probe } from '#shared/policy/findings/probedRequest.ts'
-import type { ExpressionOwner, SampleRun } from '#shared/policy/findings/trials.ts'
+import type { ExpressionOwner, SampleRun } from '#shared/policy/findings/sampleEvaluator.ts'
 
 /** Worker jobs that compile or evaluate CEL expressions for the findings checks. */
 export type FindingJob =

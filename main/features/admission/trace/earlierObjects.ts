@@ -1,4 +1,7 @@
-import { createDefaultServiceAccount, withControlPlaneFields } from '#shared/admission/trace/reconciled.ts'
+import {
+  createDefaultServiceAccount,
+  withControlPlaneFields,
+} from '#shared/admission/trace/controlPlaneDefaults.ts'
 import {
   at,
   isSet,

@@ -10,7 +10,7 @@ import {
   toLink,
   toUnlinkedObject,
 } from './causes.ts'
-import { type GraphResource, internKind, linkByName, toLinkedObject } from './facts.ts'
+import { type GraphResource, internKind, linkByName, toLinkedObject } from './graphResource.ts'
 
 interface FailedRequest {
   /** The object that reports the error. */

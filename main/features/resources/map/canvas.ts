@@ -2,7 +2,7 @@ import type { MapEdge, MapNode, MapOptions } from '#shared/ipc/index.ts'
 import { edgeTypes, type HealthState, type Relation } from '#shared/kinds/index.ts'
 import { foldIntoCards, type MapGraph } from './cards.ts'
 import { worstOf } from './causes.ts'
-import { isProblem } from './facts.ts'
+import { isProblem } from './graphResource.ts'
 
 type NodeFields = Pick<MapNode, 'id' | 'type' | 'kind' | 'title' | 'health'> & Partial<MapNode>
 

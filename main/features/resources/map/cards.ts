@@ -4,7 +4,7 @@
 import type { MapEdge, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
 import type { HealthState } from '#shared/kinds/index.ts'
 import { idOfObject, worstOf } from './causes.ts'
-import { isProblem } from './facts.ts'
+import { isProblem } from './graphResource.ts'
 
 export type MapGraph = Pick<MapGroup, 'nodes' | 'edges'>
 

@@ -1,7 +1,7 @@
 /** The result of a diagnosis rule: why an object is unhealthy. */
 import type { Cause, Effect, HealthState, LinkedObject } from '#shared/kinds/index.ts'
 import { printLabelSelector } from '#shared/kube/index.ts'
-import { type GraphResource, type Link, linkByName, toLinkedObject } from './facts.ts'
+import { type GraphResource, type Link, linkByName, toLinkedObject } from './graphResource.ts'
 import type { ClusterReader } from './reader.ts'
 
 export interface Explanation {

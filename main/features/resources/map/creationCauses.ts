@@ -5,7 +5,7 @@ import { findDenials } from '#shared/admission/trace/denials.ts'
 import { type KindName, kinds } from '#shared/kinds/index.ts'
 import { admissionGroup, explainBlockedRequest, findObject, stripErrorPrefix } from './blockedRequests.ts'
 import { createExplanation, type Explanation, explainMissing, type RuleContext } from './causes.ts'
-import { type GraphResource, linkByName, refOf, toLinkedObject } from './facts.ts'
+import { type GraphResource, linkByName, refOf, toLinkedObject } from './graphResource.ts'
 import { workloadOf } from './podCauses.ts'
 import type { Symptom } from './symptoms.ts'
 

@@ -1,7 +1,7 @@
 /** Explains why an object is still terminating. */
 import { explainBlockedRequest } from './blockedRequests.ts'
 import { createExplanation, type Explanation, minuteMs, type RuleContext } from './causes.ts'
-import { byId, type GraphResource, internKind, podKind, refOf, toLinkedObject } from './facts.ts'
+import { byId, type GraphResource, internKind, podKind, refOf, toLinkedObject } from './graphResource.ts'
 import { explainNodeFailure } from './podCauses.ts'
 import type { Symptom } from './symptoms.ts'
 

@@ -11,6 +11,7 @@ import {
 } from './causes.ts'
 import { explainCreateFailure } from './creationCauses.ts'
 import { explainStuckDeletion } from './deletionCauses.ts'
+import { getRequiredLinks } from './graph.ts'
 import {
   byId,
   endpointSliceKind,
@@ -20,8 +21,7 @@ import {
   podKind,
   pvcKind,
   toLinkedObject,
-} from './facts.ts'
-import { getRequiredLinks } from './graph.ts'
+} from './graphResource.ts'
 import { isRoute } from './networkSpec.ts'
 import { explainPod } from './podCauses.ts'
 import type { ClusterReader } from './reader.ts'

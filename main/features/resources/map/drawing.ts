@@ -18,7 +18,7 @@ import {
   podKind,
   pvcKind,
   toLinkedObject,
-} from './facts.ts'
+} from './graphResource.ts'
 import type { Availability } from './loader.ts'
 import { workloadOf } from './podCauses.ts'
 import { getStackFields, groupIntoStacks, shouldUseCards, sortForDisplay } from './stacks.ts'

@@ -1,5 +1,5 @@
 import { isEqual, type LabelSelector, matchesLabels } from '#shared/kube/index.ts'
-import { eventKind, type GraphResource, isUnhealthy, type Kind, type Link, podKind } from './facts.ts'
+import { eventKind, type GraphResource, isUnhealthy, type Kind, type Link, podKind } from './graphResource.ts'
 
 const emptySet: ReadonlySet<GraphResource> = new Set()
 /** A longer chain of owners is treated as a cycle. */

@@ -1,5 +1,5 @@
 import { type Application, applicationGroupId } from '#shared/kinds/index.ts'
-import type { GraphResource } from './facts.ts'
+import type { GraphResource } from './graphResource.ts'
 
 export interface GroupName {
   readonly id: string

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { toGraphResource } from './facts.ts'
 import { ResourceGraph } from './graph.ts'
+import { toGraphResource } from './graphResource.ts'
 import { Grouping, getApplicationGroup } from './groups.ts'
 
 const apiGroups: Record<string, string> = {

@@ -1,6 +1,6 @@
 import { isEqual, matchesLabels } from '#shared/kube/index.ts'
-import { type GraphResource, type Link, podKind, pvcKind } from './facts.ts'
 import type { ResourceGraph } from './graph.ts'
+import { type GraphResource, type Link, podKind, pvcKind } from './graphResource.ts'
 import { createGroupName, type Group, type GroupName } from './groupNames.ts'
 import { mergeGroups } from './mergedGroups.ts'
 

@@ -3,8 +3,8 @@ import type { Slicer } from '#main/cluster/watch/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Coverage, OverviewSource } from '#shared/ipc/index.ts'
-import { eventKind, type GraphResource, getStoreFactory, type Kind } from './facts.ts'
 import type { ResourceGraph } from './graph.ts'
+import { eventKind, type GraphResource, getStoreFactory, type Kind } from './graphResource.ts'
 
 /** Only `known` proves that an object which is not in the graph does not exist. */
 export type Availability = 'known' | 'loading' | 'unreadable' | 'notServed'

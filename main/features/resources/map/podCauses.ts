@@ -1,7 +1,7 @@
 /** Explains why a Pod is not running or not ready. */
 import { kinds } from '#shared/kinds/index.ts'
 import { createExplanation, type Explanation, explainMissing, minuteMs, type RuleContext } from './causes.ts'
-import { type GraphResource, linkByName, pvcKind } from './facts.ts'
+import { type GraphResource, linkByName, pvcKind } from './graphResource.ts'
 import type { Symptom } from './symptoms.ts'
 
 /** How long a Pod can take to start or become ready before that is reported. */

@@ -5,7 +5,7 @@ import type { ClusterProblem, ClusterProblems, Coverage } from '#shared/ipc/inde
 import type { Cause, Evidence, LinkedObject } from '#shared/kinds/index.ts'
 import { idOfObject, severityOf } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
-import { podKind, toLinkedObject } from './facts.ts'
+import { podKind, toLinkedObject } from './graphResource.ts'
 import { combineCoverage, type GraphQuery } from './liveGraph.ts'
 import { effectOrder, type Outage } from './rootCauses.ts'
 import { problemKinds, requireScope } from './scope.ts'

@@ -8,6 +8,7 @@ import { bindingParameters, kindInfo, longRunningWorkloads } from '#shared/kinds
 import { matchesLabels, printLabelSelector } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type EvidenceSources, LiveEvidence } from './evidence.ts'
+import { ResourceGraph } from './graph.ts'
 import {
   createLink,
   eventKind,
@@ -16,8 +17,7 @@ import {
   type Kind,
   type Link,
   podKind,
-} from './facts.ts'
-import { ResourceGraph } from './graph.ts'
+} from './graphResource.ts'
 import { type Availability, type Filter, GraphLoader } from './loader.ts'
 import { getScannedKinds, KindScan, type ScanPurpose } from './scan.ts'
 

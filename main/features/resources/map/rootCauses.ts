@@ -9,7 +9,7 @@ import {
   type RuleContext,
   toLink,
 } from './causes.ts'
-import { byId, type GraphResource, podKind, toLinkedObject } from './facts.ts'
+import { byId, type GraphResource, podKind, toLinkedObject } from './graphResource.ts'
 import { workloadOf } from './podCauses.ts'
 
 /** A root cause and the failures it explains, most severe first. */

@@ -16,7 +16,15 @@ import { getOrCreate, isUnevaluatedKind, NetworkModel, policyKinds } from '#shar
 import { refId, refOf } from '#shared/network/refs.ts'
 import { toWorkloadInfo } from '#shared/network/workloads.ts'
 import { createExplanation, type Explanation } from './causes.ts'
-import { byId, type GraphResource, internKind, type Kind, type Labels, linkByName, podKind } from './facts.ts'
+import {
+  byId,
+  type GraphResource,
+  internKind,
+  type Kind,
+  type Labels,
+  linkByName,
+  podKind,
+} from './graphResource.ts'
 import type { ClusterReader } from './reader.ts'
 
 const nameLabel = 'app.kubernetes.io/name'

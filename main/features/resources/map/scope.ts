@@ -1,6 +1,6 @@
 /** The kinds loaded for the namespace map and the problem list. */
 import { isBuiltInGroup, kinds, kindsIn, podSelectorKinds, workloadKinds } from '#shared/kinds/index.ts'
-import { type GraphResource, internKind, type Kind, podKind } from './facts.ts'
+import { type GraphResource, internKind, type Kind, podKind } from './graphResource.ts'
 import type { ClusterReader } from './reader.ts'
 
 const commonKinds = [

@@ -2,8 +2,8 @@
 import type { MapNode } from '#shared/ipc/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { type GraphResource, type Kind, podKind, pvcKind } from './facts.ts'
 import type { ResourceGraph } from './graph.ts'
+import { type GraphResource, type Kind, podKind, pvcKind } from './graphResource.ts'
 
 export type Position = 'root' | 'beside subject' | 'below'
 

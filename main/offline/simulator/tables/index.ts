@@ -78,4 +78,4 @@ function genericCell(column: string, object: KubeObject, now: number): Cell {
   return column === 'Created At' ? createdAt(object) : ''
 }
 
-export { matchesSelector } from './selects.ts'
+export { matchesSelector } from './matchesSelector.ts'

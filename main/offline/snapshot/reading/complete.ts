@@ -3,7 +3,7 @@ import {
   createDefaultNamespace,
   createDefaultServiceAccount,
   withControlPlaneFields,
-} from '#shared/admission/trace/reconciled.ts'
+} from '#shared/admission/trace/controlPlaneDefaults.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { notInSnapshot } from '#shared/errors/index.ts'
 import { type KubeObject, objectOf, textAt } from '#shared/kube/index.ts'

@@ -10,7 +10,7 @@ import {
 } from '#shared/admission/model/selectors.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from '../detail/Detail.module.css'
-import { FieldManagers, MatchConditions, NameList, SettingValue } from '../detail/facts.tsx'
+import { FieldManagers, MatchConditions, NameList, SettingValue } from '../detail/fields.tsx'
 import { ProblemList } from '../detail/ProblemList.tsx'
 import { RuleMatrix } from '../detail/RuleMatrix.tsx'
 import { RequestLinks } from '../trace/RequestLinks.tsx'

@@ -1,4 +1,4 @@
-import { formatServerPath } from '#shared/apiserver/apply/pathText.ts'
+import { formatServerPath } from '#shared/apiserver/apply/formatServerPath.ts'
 import { predictApply, predictUpdate } from '#shared/apiserver/apply/predict.ts'
 import type { SchemaLookup } from '#shared/apiserver/request/types.ts'
 import { type Shape, shapeFromSchema, unknownShape } from '#shared/diff/index.ts'

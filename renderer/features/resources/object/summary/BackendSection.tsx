@@ -8,8 +8,8 @@ import { kinds } from '#shared/kinds/index.ts'
 import { type Fields, textAt } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
-import { FieldList } from './FactView.tsx'
-import { chip, code, optionalLink, text, toFields } from './fact.ts'
+import { FieldList } from './FieldView.tsx'
+import { chip, code, optionalLink, text, toFields } from './summaryFields.ts'
 
 interface BackendSectionProps {
   readonly title: string

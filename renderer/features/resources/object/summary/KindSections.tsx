@@ -7,7 +7,7 @@ import { fieldsOf, isSet } from '#shared/kube/index.ts'
 import { useSubject } from '../subject.ts'
 import { BackendSection } from './BackendSection.tsx'
 import { CrdSections } from './definition/CrdSections.tsx'
-import { TableView } from './FactView.tsx'
+import { TableView } from './FieldView.tsx'
 import { NamespaceSections } from './NamespaceSections.tsx'
 import { buildHealthTable, isWebhookConfiguration } from './webhookHealth.ts'
 

@@ -6,10 +6,10 @@ import type { ObjectRef, Resource } from '#shared/kube/index.ts'
 import { FeatureSlots } from '../../featureSlots.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
-import { FieldGrid, FieldList } from './FactView.tsx'
-import type { Summary } from './fact.ts'
+import { FieldGrid, FieldList } from './FieldView.tsx'
 import { summarizeLimitRange, summarizeQuota } from './namespace.ts'
 import { summarizeNetworkPolicy } from './networkPolicy.ts'
+import type { Summary } from './summaryFields.ts'
 import { useObjectList } from './useObjectList.ts'
 
 /** Each object that is shown in detail has its own watch. */

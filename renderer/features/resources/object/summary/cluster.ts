@@ -15,7 +15,7 @@ import {
   text,
   toField,
   toFields,
-} from './fact.ts'
+} from './summaryFields.ts'
 import { toLabelParts } from './workloads.ts'
 
 const serviceKind = { group: '', kind: 'Service' }

@@ -1,6 +1,7 @@
 /** Summaries of APIServices, ResourceClaims and policy reports. */
 import { kinds } from '#shared/kinds/index.ts'
 import { at, fieldsOf, isSet, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
+import { formatInline } from './generic.ts'
 import {
   chip,
   code,
@@ -12,8 +13,7 @@ import {
   scalarText,
   text,
   toFields,
-} from './fact.ts'
-import { formatInline } from './generic.ts'
+} from './summaryFields.ts'
 
 export function summarizeApiService({ spec }: KubeObject): Summary {
   return {

@@ -10,7 +10,7 @@ import {
   type Summary,
   type SummaryTable,
   text,
-} from './fact.ts'
+} from './summaryFields.ts'
 
 const maxFields = 40
 const maxTables = 8

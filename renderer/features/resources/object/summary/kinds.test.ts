@@ -4,8 +4,8 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { getConditions } from './conditions.ts'
 import { omitDuplicateMessages } from './containerFailures.ts'
 import { collectValidationRules, formatSchemaType, getSchemaFields } from './definition/schema.ts'
-import type { FieldPart } from './fact.ts'
 import { summarizeObject } from './summaries.ts'
+import type { FieldPart } from './summaryFields.ts'
 
 function createObject(type: string, fields: object): KubeObject {
   const [group, kind = ''] = type.split('/')

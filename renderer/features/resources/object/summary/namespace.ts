@@ -10,6 +10,7 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
+import { formatInline } from './generic.ts'
 import {
   chip,
   code,
@@ -20,8 +21,7 @@ import {
   text,
   toFields,
   viewLink,
-} from './fact.ts'
-import { formatInline } from './generic.ts'
+} from './summaryFields.ts'
 
 export function summarizeNamespace(namespace: KubeObject): Summary {
   const { name, labels, deletionTimestamp } = namespace.metadata

@@ -9,7 +9,7 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { type Summary, type SummaryTable, scalarText, text, toField } from './fact.ts'
+import { type Summary, type SummaryTable, scalarText, text, toField } from './summaryFields.ts'
 
 type Direction = 'Ingress' | 'Egress'
 

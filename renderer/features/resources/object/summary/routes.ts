@@ -1,8 +1,17 @@
 /** Summaries of Ingresses and of the Gateway API. */
 import { type KindName, kinds } from '#shared/kinds/index.ts'
 import { at, isSet, type KubeObject, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
-import { code, type FieldPart, link, optionalLink, type Summary, scalarText, text, toFields } from './fact.ts'
 import { formatInline } from './generic.ts'
+import {
+  code,
+  type FieldPart,
+  link,
+  optionalLink,
+  type Summary,
+  scalarText,
+  text,
+  toFields,
+} from './summaryFields.ts'
 
 const gatewayGroup = 'gateway.networking.k8s.io'
 

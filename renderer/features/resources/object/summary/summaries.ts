@@ -11,18 +11,18 @@ import {
   summarizeService,
   summarizeWebhooks,
 } from './cluster.ts'
+import { summarizeApiService, summarizePolicyReport, summarizeResourceClaim } from './extensions.ts'
+import { summarizeGeneric } from './generic.ts'
 import {
   summarizeArgoApplication,
   summarizeFluxObject,
   summarizeFluxSource,
   summarizeSecretOrConfigMap,
-} from './delivery.ts'
-import { summarizeApiService, summarizePolicyReport, summarizeResourceClaim } from './extensions.ts'
-import type { Summary } from './fact.ts'
-import { summarizeGeneric } from './generic.ts'
+} from './gitops.ts'
 import { summarizeLimitRange, summarizeNamespace, summarizeQuota } from './namespace.ts'
 import { summarizeNetworkPolicy } from './networkPolicy.ts'
 import { summarizeGateway, summarizeIngress, summarizeRoute } from './routes.ts'
+import type { Summary } from './summaryFields.ts'
 import { summarizeCronJob, summarizeJob, summarizePodDetails, summarizeWorkload } from './workloads.ts'
 
 const admission = 'admissionregistration.k8s.io'

@@ -4,8 +4,8 @@ import { decodePrintableText, formatHex, formatSize, tryDecodeBase64 } from './b
 import { getConditions } from './conditions.ts'
 import { getContainerFailures } from './containerFailures.ts'
 import { getDataEntries, maskedSize } from './data.ts'
-import { formatFileMode } from './fact.ts'
 import { summarizeObject } from './summaries.ts'
+import { formatFileMode } from './summaryFields.ts'
 
 const createObject = (
   apiVersion: string,

@@ -3,7 +3,7 @@ import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { kindOf } from '#shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
-import { chip, code, type SummaryTable, text } from './fact.ts'
+import { chip, code, type SummaryTable, text } from './summaryFields.ts'
 
 export function isWebhookConfiguration(object: KubeObject): boolean {
   const { group, kind } = kindOf(object)

@@ -11,7 +11,7 @@ import {
   scalar,
   text,
   toField,
-} from './fact.ts'
+} from './summaryFields.ts'
 
 const nodeKind = { group: '', kind: 'Node' }
 const serviceAccountKind = { group: '', kind: 'ServiceAccount' }

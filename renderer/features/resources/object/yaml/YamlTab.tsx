@@ -7,9 +7,9 @@ import { visibleText } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
 import { useSubject } from '../subject.ts'
 import { createYamlDocument, hasApplyMetadata } from './document.ts'
-import { type ViewerOptions, YamlViewer } from './editor.ts'
 import { type FieldNote, FieldNotes } from './fieldNotes.ts'
 import yamlStyles from './Yaml.module.css'
+import { type ViewerOptions, YamlViewer } from './YamlViewer.ts'
 
 /** The object as YAML: folding, search, and the documentation of each field. */
 export function YamlTab() {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { rememberUserFilters, withoutLinkedFilters } from './typedFilters.ts'
+import { rememberUserFilters, withoutLinkedFilters } from './userFilters.ts'
 
 const listUrl = '#/c/dev/l/apps/v1/deployments?ns=shop'
 

@@ -3,7 +3,7 @@ import { readPolicy } from '#shared/admission/model/policies.ts'
 import { servedApis } from '#test/support/admission/cluster.ts'
 import { parseObjects } from '#test/support/findings/builders.ts'
 import { ExpressionCache } from './cache.ts'
-import { SampleEvaluator } from './trials.ts'
+import { SampleEvaluator } from './sampleEvaluator.ts'
 
 const configMapResource = servedApis.resources.find(({ resource }) => resource === 'configmaps')
 if (configMapResource === undefined) throw new Error('The test cluster does not serve ConfigMaps')

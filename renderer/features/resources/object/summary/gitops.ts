@@ -4,6 +4,7 @@ import { addressOf } from '#renderer/routing/index.ts'
 import type { Tone } from '#shared/ipc/index.ts'
 import { type Reference, referencesOf } from '#shared/kinds/index.ts'
 import { at, isSet, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { formatInline, summarizeGeneric } from './generic.ts'
 import {
   chip,
   code,
@@ -16,8 +17,7 @@ import {
   toField,
   toFields,
   viewLink,
-} from './fact.ts'
-import { formatInline, summarizeGeneric } from './generic.ts'
+} from './summaryFields.ts'
 
 const argoTones: ReadonlyMap<string, Tone> = new Map([
   ...['Healthy', 'Synced', 'Succeeded'].map(status => [status, 'good'] as const),

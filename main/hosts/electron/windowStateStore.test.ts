@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { WindowStateStore } from './stateFile.ts'
+import { WindowStateStore } from './windowStateStore.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'window-files-'))
 const store = new WindowStateStore(folder, { error: message => expect.unreachable(message) })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createMatcher, getPatternError } from './hits.ts'
+import { createMatcher, getPatternError } from './matcher.ts'
 
 const search = (text: string, overrides: { isPattern?: boolean; isCaseSensitive?: boolean } = {}) => ({
   text,

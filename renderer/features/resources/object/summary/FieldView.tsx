@@ -11,7 +11,7 @@ import {
 import styles from '../Object.module.css'
 import { ObjectLink } from '../ObjectLink.tsx'
 import { useSubject } from '../subject.ts'
-import type { Field, FieldPart, SummaryTable } from './fact.ts'
+import type { Field, FieldPart, SummaryTable } from './summaryFields.ts'
 
 export function FieldList({ fields }: { readonly fields: readonly Field[] }) {
   return (

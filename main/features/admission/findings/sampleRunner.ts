@@ -12,7 +12,7 @@ import {
   getPolicyExpressions,
   getWebhookExpressions,
 } from '#shared/policy/findings/expressions.ts'
-import type { ExpressionOwner, SampleRun } from '#shared/policy/findings/trials.ts'
+import type { ExpressionOwner, SampleRun } from '#shared/policy/findings/sampleEvaluator.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { newStateKey, objectKey, objectQueryKey } from '../trace/keys.ts'
