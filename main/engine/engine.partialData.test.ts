@@ -3,6 +3,7 @@
  * fault of each type; the soak run injects all. GATEHOUSE_SEED changes the selection, and GATEHOUSE_FAULTS
  * selects faults by a pattern such as `forbid pods`.
  */
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,9 +16,10 @@ import { once } from '#shared/async/index.ts'
 import { contract } from '#shared/ipc/contract.ts'
 import { apiVersionOf, type KubeObject, textAt } from '#shared/kube/index.ts'
 import { commandProbes, exemptCommands } from '#test/support/partialData/commands.ts'
+import { exemptStreams } from '#test/support/partialData/exemptStreams.ts'
 import { type Fault, startProxy, writeSnapshot } from '#test/support/partialData/faults.ts'
 import { findContradictions, type ProbeResult } from '#test/support/partialData/probeResult.ts'
-import { changeManifest, exemptStreams, streamProbes } from '#test/support/partialData/streams.ts'
+import { changeManifest, streamProbes } from '#test/support/partialData/streams.ts'
 import { isSoak } from '#test/support/soak.ts'
 import { warmCli } from '#test/support/warmCli.ts'
 import { createEngine, type Engine } from './engine.ts'

@@ -48,26 +48,16 @@ const testCase = (operation: Operation, target: () => ObjectRef, verify: Case['v
   verify,
 })
 const web = () => refTo('deployments.apps', 'web')
+const db = () => refTo('statefulsets.apps', 'db')
+const widgetRef = () => refTo('widgets.test.dev', 'one')
 const deletion = { propagation: null, grace: -1, preconditions: 'uid' } as const
 
 /** Order matters: later cases depend on earlier ones. */
 const cases: readonly Case[] = [
   testCase({ type: 'scale', replicas: 3 }, web, object => expect(at(object, 'spec', 'replicas')).toBe(3)),
-  testCase(
-    { type: 'scale', replicas: 5 },
-    () => refTo('widgets.test.dev', 'one'),
-    object => expect(at(object, 'spec', 'size')).toBe(5),
-  ),
-  testCase(
-    { type: 'scale', replicas: 0 },
-    () => refTo('statefulsets.apps', 'db'),
-    object => expect(at(object, 'spec', 'replicas')).toBe(0),
-  ),
-  testCase(
-    { type: 'scale', replicas: 1 },
-    () => refTo('statefulsets.apps', 'db'),
-    object => expect(at(object, 'spec', 'replicas')).toBe(1),
-  ),
+  testCase({ type: 'scale', replicas: 5 }, widgetRef, object => expect(at(object, 'spec', 'size')).toBe(5)),
+  testCase({ type: 'scale', replicas: 0 }, db, object => expect(at(object, 'spec', 'replicas')).toBe(0)),
+  testCase({ type: 'scale', replicas: 1 }, db, object => expect(at(object, 'spec', 'replicas')).toBe(1)),
   testCase({ type: 'restart' }, web, object =>
     expect(
       textAt(object, 'spec', 'template', 'metadata', 'annotations', 'kubectl.kubernetes.io/restartedAt'),
@@ -113,15 +103,11 @@ const cases: readonly Case[] = [
     expect(JSON.stringify(template)).toContain('shop:1')
     expect(JSON.stringify(template)).not.toContain('pod-template-hash')
   }),
-  testCase(
-    { type: 'containers', containers: { main: { image: 'db:2' } } },
-    () => refTo('statefulsets.apps', 'db'),
-    object => expect(JSON.stringify(object)).toContain('db:2'),
+  testCase({ type: 'containers', containers: { main: { image: 'db:2' } } }, db, object =>
+    expect(JSON.stringify(object)).toContain('db:2'),
   ),
-  testCase(
-    { type: 'rollBack', revision: 0 },
-    () => refTo('statefulsets.apps', 'db'),
-    object => expect(JSON.stringify(at(object, 'spec', 'template'))).toContain('db:1'),
+  testCase({ type: 'rollBack', revision: 0 }, db, object =>
+    expect(JSON.stringify(at(object, 'spec', 'template'))).toContain('db:1'),
   ),
   testCase(
     { type: 'cordon' },

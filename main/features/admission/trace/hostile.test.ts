@@ -121,7 +121,7 @@ describe('pathological input does not block the main thread', () => {
   ])('parses or rejects %s', async (name, text) => {
     const outcome = await measureJob(name, parseJob(text))
     const outcomeText = typeof outcome === 'string' ? outcome : JSON.stringify(outcome)
-    expect(outcomeText).toMatch(/nested|alias|Syntax error|too large|given up|memory|"type":"objects"/)
+    expect(outcomeText).toMatch(/nested|alias|Syntax error|too large|Timed out|memory|"type":"objects"/)
   })
 
   it('parses, traces and encodes 3 MB of YAML', async () => {
@@ -129,13 +129,13 @@ describe('pathological input does not block the main thread', () => {
     const text = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\ndata:\n${lines.join('\n')}`
     const startUsage = process.threadCpuUsage()
     const outline = await measureJob('large-yaml', { ...parseJob(text), isOutline: true })
-    expect(typeof outline === 'string' ? outline : outline.type).toMatch(/objects|given up/)
+    expect(typeof outline === 'string' ? outline : outline.type).toMatch(/objects|Timed out/)
     const outcome = await measureJob('large-yaml-trace', {
       ...traceJob(),
       texts: { object: text },
       isForRenderer: true,
     })
-    if (typeof outcome === 'string') return expect(outcome).toMatch(/given up/)
+    if (typeof outcome === 'string') return expect(outcome).toMatch(/Timed out/)
     const { trace, objectsText = '' } = outcome
     expect(trace.objects).toEqual([])
     const start = performance.now()

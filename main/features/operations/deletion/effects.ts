@@ -196,7 +196,7 @@ const pvcEffects: EffectFn = async (ctx, targets) => {
 
 const volumeEffects: EffectFn = async (_ctx, targets) => {
   const bound = targets.filter(({ object }) => textAt(object, 'status', 'phase') === 'Bound')
-  const describe = (volume: Target): string =>
+  const toMessage = (volume: Target): string =>
     `PersistentVolume ${volume.ref.name} will stay Terminating until PVC ${textAt(volume.object, 'spec', 'claimRef', 'namespace')}/${textAt(volume.object, 'spec', 'claimRef', 'name')} is deleted. Its reclaim policy is ${textAt(volume.object, 'spec', 'persistentVolumeReclaimPolicy')}.`
   const atRisk = targets.filter(
     ({ object }) => textAt(object, 'spec', 'persistentVolumeReclaimPolicy') === 'Delete',
@@ -207,7 +207,7 @@ const volumeEffects: EffectFn = async (_ctx, targets) => {
       'danger',
       "The volume's data may be lost because the reclaim policy is Delete.",
     ),
-    ...bound.slice(0, 20).map(volume => createConsequence('warning', describe(volume), [volume])),
+    ...bound.slice(0, 20).map(volume => createConsequence('warning', toMessage(volume), [volume])),
   ]
 }
 

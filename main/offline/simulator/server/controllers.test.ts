@@ -284,7 +284,8 @@ describe('workload controllers', () => {
   }, 90_000)
 
   it('ignores workloads that no client has modified', () => {
-    const crashing = listPods('fraud-scorer', 'payments')
+    const crashing = listPods('fraud-check', 'payments')
+    expect(crashing).not.toHaveLength(0)
     expect(crashing.every(pod => pod.metadata.deletionTimestamp === undefined)).toBe(true)
   })
 })
