@@ -15,7 +15,7 @@ export interface ServedResources {
 // use it for CRDs.
 export function isCustomGroup(group: string): boolean {
   if (!group.includes('.')) return false
-  return !/^(admissionregistration|apiextensions|apiregistration|apps|authentication|authorization|autoscaling|batch|certificates|coordination|discovery|events|flowcontrol\.apiserver|imagepolicy|internal\.apiserver|networking|node|policy|rbac\.authorization|resource|scheduling|storage|storagemigration)\.k8s\.io$/.test(
+  return !/^(admissionregistration|apiextensions|apiregistration|authentication|authorization|certificates|coordination|discovery|events|flowcontrol\.apiserver|imagepolicy|internal\.apiserver|networking|node|rbac\.authorization|resource|scheduling|storage|storagemigration)\.k8s\.io$/.test(
     group,
   )
 }
