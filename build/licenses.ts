@@ -80,7 +80,7 @@ export function formatLicenses(packages: readonly PackageLicense[]): string {
     ([text, group]) =>
       `${'='.repeat(78)}\n${group.map(({ name, version }) => `${name} ${version}`).join('\n')}\n\n${text}\n`,
   )
-  return `Gatehouse contains the packages below. Electron and Chromium bring their own licences beside\nthe program: LICENSE.electron.txt and LICENSES.chromium.html. The descriptions of the API’s types\nin main/schemas are those of Kubernetes (Apache-2.0, https://github.com/kubernetes/kubernetes).\n\n${list.join('\n')}\n\n${texts.join('\n')}`
+  return `Gatehouse contains the packages below. The licenses of Electron and Chromium are next to\nthe program: LICENSE.electron.txt and LICENSES.chromium.html. The descriptions of the API’s types\nin main/schemas are those of Kubernetes (Apache-2.0, https://github.com/kubernetes/kubernetes).\n\n${list.join('\n')}\n\n${texts.join('\n')}`
 }
 
 /** Returns the licenses of the packages that contain `files`, sorted by package name. */

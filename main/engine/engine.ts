@@ -436,7 +436,7 @@ function createSnapshotRegistry(
         snapshots: snapshots.map(snapshot => ({ ...snapshot, paths: [...snapshot.paths] })),
       }),
     closeContext,
-    log: text => log.warn('dump', { text }),
+    log: text => log.warn('snapshot', { text }),
   })
 }
 

@@ -1,6 +1,9 @@
 import type { TextEdit } from './problems.ts'
 
-/** Applies edits given in any order. Edits at the same offset are applied in document order. */
+/**
+ * Applies edits given in any order. Edits at the same offset keep their order in the list, except that a list
+ * sorted from the end of the text to its start is reversed as a whole.
+ */
 export function applyEdits(text: string, edits: readonly TextEdit[]): string {
   const isDescending = edits.every((edit, index) => index === 0 || edit.from <= (edits[index - 1]?.from ?? 0))
   const ordered = isDescending ? [...edits].reverse() : [...edits]

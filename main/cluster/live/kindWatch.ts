@@ -36,6 +36,7 @@ export class KindWatch<Summary> {
   readonly #options: KindWatchOptions
   readonly #query: KindQuery<Summary>
   readonly #unsubscribe: () => void
+  #isClosed = false
   #info: ResourceInfo | null = null
   #main: WatchHandle<Summary> | null = null
   #fallback: NamespaceFallback<WatchHandle<Summary>> | null = null
@@ -47,7 +48,9 @@ export class KindWatch<Summary> {
     this.#unsubscribe = options.api.discovery.subscribe(() => {
       this.#syncDiscovery()
       // Defer until sibling watches have seen the update, or they would report `notServed`.
-      queueMicrotask(options.onChange)
+      queueMicrotask(() => {
+        if (!this.#isClosed) options.onChange()
+      })
     })
   }
 
@@ -118,6 +121,7 @@ export class KindWatch<Summary> {
   }
 
   close(): void {
+    this.#isClosed = true
     this.#unsubscribe()
     this.#stop()
   }

@@ -52,6 +52,8 @@ export function ContextTable({
     const entry = entries.get(row.key)
     if (entry !== undefined) opener.open(entry)
   }
+  // Close the menu if its context leaves the kubeconfig, so that it cannot reopen later.
+  if (menu !== null && !entries.has(menu.row.key)) setMenu(null)
   if (snapshot.matching === 0) return <NoContexts hasFilter={filter !== ''} onClear={() => onFilter('')} />
   const selected = entries.get(selectedId ?? '')
   const settingsEntry = entries.get(settingsId ?? '')

@@ -69,7 +69,9 @@ function Changes({ diff, ...labels }: ChangesProps): ReactNode {
     title,
     rows: change === 'kept' ? null : rows,
     note:
-      change === 'kept' ? 'Left the release, but stays in the cluster (helm.sh/resource-policy: keep).' : '',
+      change === 'kept'
+        ? 'Removed from the release but kept in the cluster (helm.sh/resource-policy: keep).'
+        : '',
     chip: <Chip>{formatStatus(change)}</Chip>,
   }))
   return (

@@ -1,3 +1,4 @@
+import { useState } from 'react'
 import { announce, announceError, Banner, Button, useAction } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
@@ -17,16 +18,18 @@ export function LeftoverPods({ context, node }: LeftoverPodsProps) {
 
 function LeftoverPodBanner({ leftover }: { readonly leftover: LeftoverPod }) {
   const { run, isBusy } = useAction(announceError)
+  const [isDeleted, setIsDeleted] = useState(false)
   const podName = visibleText(`${leftover.namespace}/${leftover.pod}`)
   const remove = async () => {
     await engine.call('terminals.removeLeftoverPod', { id: leftover.id })
+    setIsDeleted(true)
     announce(`Deleted Pod ${podName}`)
   }
   return (
     <Banner
       tone="warning"
       actions={
-        <Button isDisabled={isBusy} label={`Delete Pod ${podName}`} onPress={() => run(remove)}>
+        <Button isDisabled={isBusy || isDeleted} label={`Delete Pod ${podName}`} onPress={() => run(remove)}>
           Delete Pod
         </Button>
       }

@@ -50,3 +50,9 @@ it('sanitizes elements and components in the JSX runtime without marking twice',
     children: [markedText, markedText],
   })
 })
+
+it('gives no character count if markers push a tooltip over the limit', () => {
+  expect(sanitizeProps({ title: '\u200b'.repeat(300) })).toEqual({
+    title: `${'⟨U+200B⟩'.repeat(250)}⟨truncated⟩`,
+  })
+})

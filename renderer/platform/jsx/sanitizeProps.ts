@@ -24,10 +24,9 @@ function sanitizeText(text: string, maxLength: number): string {
   const head = text.slice(0, maxLength)
   const visible = hasHiddenCharacters(head) ? visibleText(head) : head
   // Markers are longer than the characters that they replace, so the limit applies again.
-  const excess = visible.length + text.length - head.length - maxLength
-  if (excess <= 0) return visible
-  const rest = excess.toLocaleString('en')
-  return `${visible.slice(0, maxLength)}⟨${rest} more characters⟩`
+  if (visible.length > maxLength) return `${visible.slice(0, maxLength)}⟨truncated⟩`
+  const omitted = text.length - head.length
+  return omitted === 0 ? visible : `${visible}⟨${omitted.toLocaleString('en')} more characters⟩`
 }
 
 /**

@@ -64,12 +64,9 @@ interface ContentProps {
 }
 
 function Content({ item, onClose }: ContentProps) {
-  const terminals = useTerminals()
   switch (item.kind) {
-    case 'terminal': {
-      const terminal = terminals?.find(({ id }) => id === item.terminal)
-      return terminal ? <TerminalPanel terminal={terminal} onClose={onClose} /> : <Loading />
-    }
+    case 'terminal':
+      return <TerminalById id={item.terminal} onClose={onClose} />
     case 'logs':
       return (
         <WhenConnected context={item.context}>
@@ -83,6 +80,12 @@ function Content({ item, onClose }: ContentProps) {
     case 'runs':
       return <RunsPanel />
   }
+}
+
+/** A separate component, so that other panels do not render again when the list of terminals changes. */
+function TerminalById({ id, onClose }: { readonly id: string; readonly onClose: () => void }) {
+  const terminal = useTerminals()?.find(candidate => candidate.id === id)
+  return terminal ? <TerminalPanel terminal={terminal} onClose={onClose} /> : <Loading />
 }
 
 interface WhenConnectedProps extends ContextProps {

@@ -235,7 +235,7 @@ export function checkDeadlock(
   if (isDown && path.service.externalName === '') {
     return createEntryFinding(
       'webhook-deadlock',
-      'webhook-deadlock',
+      'deadlock',
       `The webhook matches Pods in its own namespace ${service.namespace} with failurePolicy Fail, and has no ready endpoints. Matching Pods, including its own, cannot be created${conditionNote}.`,
       { severity: 'high' },
     )

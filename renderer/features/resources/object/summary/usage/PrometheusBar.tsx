@@ -78,7 +78,7 @@ function ConnectionBar({ prometheus: { services, approvedId, isReadOnly } }: Con
   if (isReadOnly)
     return (
       <p className="help-text">
-        {`Prometheus (${formatService(services[0])}) is not queried because this context is read-only.`}
+        {`${formatService(services[0])} is not queried because this context is read-only.`}
       </p>
     )
   if (activeService === undefined) return <ConnectPrompt services={services} onConnect={selectService} />
@@ -106,7 +106,7 @@ function ConnectPrompt({ services, onConnect }: ConnectPromptProps) {
   return (
     <Panel>
       <p className="help-text">
-        {`Prometheus (${formatService(service)}) may have older CPU and memory metrics. Gatehouse can send read-only queries to it with your credentials, through the API server proxy of ${contextName}. Your choice is saved for this context.`}
+        {`${formatService(service)} may have older CPU and memory metrics. Gatehouse can send read-only queries to it with your credentials, through the API server proxy of ${contextName}. Your choice is saved for this context.`}
       </p>
       <div className="button-row">
         {services.length > 1 && (
@@ -127,6 +127,6 @@ function ConnectPrompt({ services, onConnect }: ConnectPromptProps) {
 
 function formatService(service: PrometheusService | undefined): string {
   return service === undefined
-    ? 'A Prometheus'
+    ? 'Prometheus'
     : `${service.product} (${visibleText(`${service.namespace}/${service.name}`)})`
 }
