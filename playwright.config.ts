@@ -7,6 +7,7 @@ Reflect.deleteProperty(Error, 'prepareStackTrace')
 
 /** The main user journeys, which `npm test` runs. */
 const journeySpecs = 'sample/{compat,stories,writes}.spec.ts'
+/** These share one large, production-like cluster fixture. */
 const realisticSpecs =
   'cluster/{access,authoring,helm,map,network,pasteError,policies,search,summaries,trace}.spec.ts'
 
@@ -15,7 +16,7 @@ export default defineConfig({
   // Node runs TypeScript itself, several times faster than Playwright's Babel.
   build: { external: ['**/*.ts'] },
   outputDir: 'test-results/playwright',
-  // Generous, because a shared machine can be four times slower for minutes. Only a failing test waits this long.
+  // A shared machine can be four times slower under load. Only a failing test waits this long.
   timeout: 300_000,
   expect: { timeout: 60_000 },
   workers: 2,

@@ -7,7 +7,7 @@ const live = (...names: readonly string[]): readonly string[] => names.map(name 
 /** The slowest files, in the order in which they start. */
 const longestFiles = [
   ...['watch/watches', 'watch/webPage', 'server/consequences', 'engine.findings', 'object/objects', 'compat'],
-  // These mostly wait, so they run beside the browser tests.
+  // These mostly wait, so they can run in parallel with the browser tests.
   ...live('diagnosis/diagnosis'),
   ...live(
     'connectionLifecycle',
@@ -33,7 +33,7 @@ const longestFiles = [
   ...live('objectOperations', 'admissionCases', 'contexts', 'clusterViews', 'overview', 'dryRuns'),
 ]
 
-/** The longest files start first, so that none of them runs alone at the end. */
+/** The slowest files start first, so that none of them runs alone at the end. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => {

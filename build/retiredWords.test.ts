@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { findRetiredWords } from './retiredWords.ts'
 
+// The lint rule rejects identifiers with words that the project has replaced by standard terms.
 it.each([
   ['if (steps > mostSteps) return', 'mostSteps: use max'],
   ['  readonly delayMillis: number', 'delayMillis: use ms'],

@@ -86,7 +86,7 @@ async function confirm({ confirmation, title }: Plan, skipPrompt: boolean): Prom
   if (skipPrompt) return confirmation?.text ?? ''
   const expected = confirmation?.text ?? 'yes'
   if (confirmation !== null) console.error(confirmation.reason)
-  // Leave line editing to the terminal, because `escapeWrites` would escape readline's cursor codes.
+  // Leave line editing to the terminal, because the CLI's output sanitizer would escape readline's cursor codes.
   process.stderr.write(`${title}? Type ${expected} to continue: `)
   const lines = createInterface({ input: process.stdin })
   const { value: answer = '' } = await lines[Symbol.asyncIterator]().next()
@@ -95,10 +95,7 @@ async function confirm({ confirmation, title }: Plan, skipPrompt: boolean): Prom
   return isConfirmed ? (confirmation?.text ?? '') : null
 }
 
-/**
- * Returns true if every write succeeded. Prints each as it completes, so that progress is visible after an
- * interrupt.
- */
+/** Returns true if all writes succeeded. Prints each as it completes, in case the command is interrupted. */
 async function executePlan(
   { engine, signal }: OpenedSource,
   plan: Plan,

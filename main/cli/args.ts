@@ -72,10 +72,7 @@ function valuesOf(option: Option, args: readonly Argument[]): readonly string[] 
   return args.filter(arg => arg.option === option).map(({ value }) => value ?? String(option.presetArg ?? ''))
 }
 
-/**
- * Commands that use the last value of a repeated flag, as kubectl does. Commands that report a verdict reject
- * repeats.
- */
+/** These use a repeated flag's last value, like kubectl. Pass/fail commands reject repeats instead. */
 const lastValueCommands = ['get', 'apply', 'diff', 'explain', 'contexts', 'serve']
 
 /** A flag before the command usually comes from a shell alias, so a flag after the command may override it. */

@@ -17,7 +17,7 @@ import { waitForSettled } from './settled.ts'
 export interface EngineResults {
   readonly report: EngineReport
   readonly groups: readonly AuditGroup[]
-  readonly otherGroups: number
+  readonly otherGroups: number // The number of groups beyond `maxGroups`.
 }
 
 const maxGroups = 100
@@ -48,10 +48,10 @@ export async function loadEngineResults(
   const localFindings = auditFindings.filter(({ engine }) => engine !== undefined)
   const tally = new AuditTally()
   const reportedFindings = rows.filter(({ source }) => source !== undefined)
-  tally.add(reportedFindings, 0, 0)
+  tally.add(reportedFindings, 0, 0) // Reports add no object or evaluation counts.
   const findings = [...localFindings, ...tally.findings]
   const totals = engines === undefined ? tally.totals : sumTotals(engines.totals, tally.totals)
-  tally.add(localFindings, 0, 0)
+  tally.add(localFindings, 0, 0) // Only for grouping: `engines.totals` already counts these.
   const { groups, others } = tally.groups(maxGroups)
   const report = {
     policies: engines?.policies ?? 0,

@@ -30,9 +30,7 @@ async function diff(options: ManifestOptions): Promise<number> {
   })
 }
 
-/**
- * Maps every failure to exit code 2. An uncaught error would exit with 1, which means "differences found".
- */
+/** Maps failures other than usage errors to exit code 2. Uncaught, they would exit with 1 (differences). */
 function handleFailure(error: unknown): number {
   if (error instanceof UsageError || !(error instanceof Error)) throw error
   if (!(error instanceof ExitError)) console.error(error)

@@ -21,6 +21,7 @@ it('refuses to apply while the settings are invalid, and leaves them unchanged',
   const brokenHome = join(home, 'broken')
   const folder = settingsFolder(isolatedEnv(brokenHome), process.platform)
   const file = join(folder, 'settings.json')
+  // The trailing comma is invalid JSON. `protectedContexts` and `protectedIds` list the read-only contexts.
   const settings = '{\n  "protectedContexts": ["*"],\n}\n'
   mkdirSync(folder, { recursive: true })
   writeFileSync(file, settings)

@@ -119,7 +119,7 @@ function formatRow({ id, severity, title, members }: FindingRow): readonly strin
     `${severity.toUpperCase()}  ${title}  [${id}]${members.length > 1 ? `  (${members.length} findings)` : ''}`,
     ...members.flatMap(({ objects, evidence, why, fix }, index) => [
       ...objects.slice(0, 5).map(object => `  ${formatObject(object)}`),
-      // Skips evidence that the explanation repeats.
+      // Skip repeated text. `why` (the explanation) and `fix.words` are released JSON field names.
       ...evidence.filter(item => !why.includes(item.replace(/\.$/, ''))).flatMap(item => indentLines(item)),
       ...(why === members[index + 1]?.why ? [] : indentLines(`Why: ${why}`)),
       ...(fix.words === members[index + 1]?.fix.words ? [] : indentLines(`Fix: ${fix.words}`)),

@@ -38,7 +38,7 @@ const ignoredFlags: Readonly<Record<string, readonly string[]>> = {
   trace: ['as-uid'],
 }
 
-/** Adds the global flags to every command. A command that declares one itself keeps its own meaning. */
+/** Adds the global flags to every command. A command's own flag of the same name takes precedence. */
 export function addGlobalFlags(program: Command): void {
   const help = globalFlags().map(({ flags, description }) => `  ${flags.padEnd(29)}${description}`)
   program.addHelpText('after', `\nGlobal flags (before or after the command):\n${help.join('\n')}`)

@@ -22,7 +22,7 @@ export interface HealthReport {
     readonly resource: string
     readonly namespace: string
     readonly error: AppErrorBody
-    /** An object that was requested by name does not exist. */
+    /** True if an object that was requested by name does not exist. */
     readonly isMissing: boolean
   }[]
 }

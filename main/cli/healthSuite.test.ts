@@ -1,4 +1,4 @@
-/** Scores the health rules against the cases of Argo CD. docs/accuracy.md describes the method. */
+/** Scores the health rules against Argo CD's test cases. docs/accuracy.md describes the method. */
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
@@ -70,6 +70,7 @@ test.skipIf(!existsSync(archive))(
   () => {
     const results = runSuite()
     const totals = computeScores(results)
+    // Benchmark output: `figure <name> <value> <unit> must <threshold>`.
     console.log(`figure health.general-agreement ${totals.genericAgreement.toFixed(1)} % must 60`)
     console.log(`figure health.agreement ${totals.agreement.toFixed(1)} % must 75`)
     console.log(`figure health.degraded-shown-healthy ${totals.missRate.toFixed(1)} % must 4`)

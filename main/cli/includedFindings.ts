@@ -34,12 +34,12 @@ function createFinding(
     objects: [{ kind, ref: { resource, namespace, name } }],
     evidence,
     why: impact,
-    fix: { words: fix },
+    fix: { words: fix }, // `why` and `words` are field names in the JSON output.
     docs: `docs/findings.md#${id}`,
   }
 }
 
-/** Creates a note that marks the result as incomplete. */
+/** Creates a load state that marks the result as incomplete. */
 function createIncompleteNote(kind: string, message: string): SourceNote {
   return { kind, state: 'unreadable', error: { kind: 'invalid', message } }
 }

@@ -112,7 +112,7 @@ function getBuildHint({ file, text }: ManifestFile): string | undefined {
  */
 export async function readInputObjects(options: InputOptions): Promise<readonly InputObject[]> {
   const files = await readInputFiles(options)
-  // Counted again here, because aliases add nodes when they are expanded.
+  // `readInputFiles` checked the size, but expanding YAML aliases adds nodes, so check the limit again.
   let nodeCount = 0
   const objects = files.flatMap(source => {
     const parsed = readObjects(source.text)

@@ -38,7 +38,7 @@ export function addNetwork(program: Command): void {
     })
 }
 
-/** Returns the exit code. */
+/** Returns the exit code: 0 for success, 1 if denied, 2 for invalid input, 3 if unknown or incomplete. */
 async function printNetwork(
   { engine, entry, api, signal }: OpenedSource,
   options: NetworkOptions,

@@ -15,7 +15,7 @@ import { sharedFolder } from '#test/support/sharedFolder.ts'
 
 const archive = join(sharedFolder, 'suites/netpol-analyzer.tar.gz')
 
-/** The name of a workload, or a range of addresses. */
+/** The name of a workload, or the start and end of an IP range. */
 type Endpoint = string | readonly bigint[]
 
 function loadModel(folder: string) {
@@ -47,6 +47,7 @@ function normalize(entries: { from: Endpoint; to: Endpoint; ports: string }[]) {
   }
   return [...merged]
     .map(([key, ranges]) => {
+      // Adjacent ranges share a bound, so dropping repeated bounds merges them.
       const bounds = ranges.flat().sort((a, b) => (a < b ? -1 : 1))
       return `${key} ${bounds.filter((bound, index) => bound !== bounds[index - 1] && bound !== bounds[index + 1])}`
     })
@@ -114,6 +115,7 @@ test.skipIf(!existsSync(archive))(
     let passedCount = 0
     for (const scenario of readdirSync(join(root, 'tests'))) {
       const model = loadModel(join(root, 'tests', scenario))
+      // NetworkAttachmentDefinition and (Cluster)UserDefinedNetwork scenarios.
       if (/^(nad|c?udn)_/.test(scenario)) {
         expect.soft(model.unevaluated, scenario).not.toEqual([])
         continue
@@ -133,6 +135,7 @@ test.skipIf(!existsSync(archive))(
         .toEqual({ missing: [], extra: [] })
       if (actual.join() === expected.join()) passedCount++
     }
+    // The benchmark report format: figure <id> <value> <unit> must <target>.
     console.log(`figure network.suite ${passedCount}/74 scenarios must all`)
     expect(passedCount).toBe(74)
   },

@@ -12,7 +12,7 @@ export function isClosedOutput({ isTTY }: NodeJS.WriteStream, { code = '' }: Nod
   return closedPipeCodes.includes(code) || (isTTY && code === 'EIO')
 }
 
-/** Makes the process fail if anything that it writes to the stream is lost. */
+/** Sets a failing exit code if a write to the stream fails, unless the reader closed it. */
 export function reportOutputErrors(stream: NodeJS.WriteStream & { readonly fd: number }): void {
   const { fd } = stream
   if (!((stream as object) instanceof Socket)) {

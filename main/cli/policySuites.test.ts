@@ -69,6 +69,7 @@ test.runIf(existsSync(archiveOf('gatekeeper-library')))(
   'agrees with the Gatekeeper library',
   { timeout: 120_000 },
   async () => {
+    // With an empty environment, OPA is not found, so Rego cases are undetermined.
     expect(countOutcomes(await runArchive('gatekeeper-library', {}))).toEqual({
       passed: 120,
       failed: 0,

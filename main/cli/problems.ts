@@ -48,6 +48,7 @@ async function readAfterWebhookTests(source: OpenedSource): Promise<ClusterProbl
     ({ sources }) => sources.every(({ state }) => state !== 'loading'),
     signal,
   )
+  // Keeps the test results until the problems have been read.
   const { release } = ObservedCalls.acquire(source.api, systemClock, () => undefined)
   try {
     for (const { ref, webhook } of webhooks) {
@@ -61,7 +62,7 @@ async function readAfterWebhookTests(source: OpenedSource): Promise<ClusterProbl
   }
 }
 
-/** Returns the exit code. */
+/** Returns the exit code: 1 if there are problems, 3 if the checks are incomplete, or else 0. */
 async function printProblems(
   source: OpenedSource,
   { namespace, output, testWebhooks }: ProblemsOptions,

@@ -30,7 +30,7 @@ export function createProgram(): Command {
     .showHelpAfterError('Run with --help for usage.')
     .exitOverride()
     .hook('preAction', (_program, command) => {
-      // CI logs interpret escape sequences too. Piped data, such as JSON or a diff, stays unchanged.
+      // Escape control characters in piped text, since CI logs interpret them. JSON and diffs stay unchanged.
       const { output = command.name() === 'diff' ? 'diff' : 'text' } = command.opts()
       if (output === 'text' && !process.stdout.isTTY) escapeWrites(process.stdout)
     })

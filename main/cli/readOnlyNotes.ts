@@ -2,8 +2,8 @@ import { type ContextEntry, getContextIds, type Settings } from '#shared/ipc/ind
 import { matchesContextName } from '#shared/kube/index.ts'
 
 /**
- * An unmatched entry may be a typo. It is not an error, because it may belong to a kubeconfig that is not
- * loaded.
+ * Warns about read-only entries (stored as `protectedIds` and `protectedContexts`) that match no context.
+ * Such an entry may be a typo, but is not an error because its kubeconfig may not be loaded.
  */
 export function printUnmatchedReadOnlyEntries(settings: Settings, contexts: readonly ContextEntry[]): void {
   const ids = new Set(contexts.flatMap(getContextIds))

@@ -20,7 +20,7 @@ export interface ServeCommandOptions extends GlobalOptions {
   readonly assumeComplete?: boolean
 }
 
-/** Runs the serve host until it is interrupted. */
+/** Serves the UI over HTTP until the process is interrupted. */
 export async function serveCommand(options: ServeCommandOptions): Promise<void> {
   const engine = await startEngine({
     preloadSample: options.snapshot === undefined,

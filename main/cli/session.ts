@@ -39,7 +39,7 @@ export async function withSource<T>(
 ): Promise<T> {
   if (options.snapshot.length > 0 && options.context !== undefined)
     throw new UsageError('--snapshot cannot be used with --context.')
-  // Piping into `head` must not interrupt writes or replace the verdict in the exit code.
+  // Piping into `head` must not interrupt writes or change the exit code.
   const signal = createExitSignal({ ignoreClosedOutput: true })
   return withEngine(options, signal, engine => openSource(engine, options, signal).then(run)).catch(error => {
     // Report the interruption instead of the errors that it caused.
@@ -78,7 +78,7 @@ export async function openSource(
   const progressMessage =
     entry.origin === 'snapshot' ? `Loading ${entry.name} …` : `Waiting for ${entry.name} (${entry.server}) …`
   const progressTimer = setTimeout(() => {
-    // Do not print into a plugin's prompt.
+    // Do not interrupt an exec plugin's interactive prompt.
     if (!engine.signIns.running.get().some(({ isInteractive }) => isInteractive))
       console.error(progressMessage)
   }, progressDelayMs)

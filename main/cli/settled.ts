@@ -3,7 +3,7 @@ import type { StreamSource } from '#shared/ipc/index.ts'
 /** After this timeout, commands report partial results. */
 const defaultTimeoutMs = 60_000
 
-/** The first settled value of a stream, or its latest value after the timeout. */
+/** Returns the first value of a stream that satisfies `isSettled`, or its latest value after the timeout. */
 export async function waitForSettled<Value>(
   open: (notify: () => void) => Pick<StreamSource<never, Value>, 'take' | 'close'>,
   isSettled: (value: Value) => boolean,

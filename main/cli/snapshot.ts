@@ -27,7 +27,7 @@ export async function addSnapshot(
 
 const maxListedProblems = 10
 
-/** One message for each skipped or unreadable part of a snapshot. Empty for other contexts. */
+/** A snapshot's warnings, followed by its first few read errors. Empty for other contexts. */
 export function snapshotProblems(engine: Engine, { id }: ContextEntry): readonly string[] {
   const snapshot = engine.snapshots.list.get().find(({ context }) => context === id)
   if (snapshot === undefined) return []

@@ -26,10 +26,7 @@ export function addTest(program: Command): void {
     .action(runTests)
 }
 
-/**
- * @throws ExitError with code 2 if a suite is malformed, else 1 if a test fails, else 3 if a test is
- * undetermined
- */
+/** @throws ExitError 2 if a suite is malformed, else 1 if a test fails, else 3 if one is undetermined */
 async function runTests(paths: readonly string[], { output, all }: TestOptions): Promise<void> {
   const settingsFile = join(settingsFolder(process.env, process.platform), 'settings.json')
   const settings = createSettings(settingsFile, { clock: systemClock })

@@ -72,11 +72,7 @@ export function addTrace(program: Command): void {
     .action(trace)
 }
 
-/**
- * Traces every input object.
- * @throws ExitError with the exit code
- * @throws UsageError for an invalid request
- */
+/** Traces every input object, then throws ExitError with the exit code. @throws UsageError */
 async function trace(options: TraceOptions): Promise<void> {
   if (options.asGroup.length > 0 && options.as === undefined) throw new UsageError('--as-group needs --as.')
   if (options.filename?.includes('-') && options.old === '-')
@@ -100,6 +96,7 @@ async function trace(options: TraceOptions): Promise<void> {
             oldJson,
             options,
           )
+          // Makes the object visible to the traces of later input objects.
           if (result.trace.verdict !== 'denied' && result.trace.status === null) batch.accept()
           progress.update(completed.push(result))
         }
@@ -191,7 +188,8 @@ async function withDryRun(
 }
 
 /**
- * @throws UsageError if the kind is not served
+ * Returns null if no served resource matches the input object.
+ * @throws UsageError if the --resource kind is not served
  * @throws AppError if discovery is incomplete
  */
 function resolveResource(

@@ -14,9 +14,9 @@ export const traceJsonVersion = 1
 export interface TracedRequest {
   readonly request: TraceRequest
   readonly trace: Trace
-  /** The dry run result, or null if no dry run was sent. */
+  /** The dry run result, or null if no dry run was sent. `check` is also its key in the JSON output. */
   readonly check: DryRunCheckResult | null
-  /** A dry run was requested, but the result depends on earlier documents. */
+  /** The requested dry run was skipped, because the result depends on earlier documents in the manifest. */
   readonly isDryRunSkipped?: true
   /** The verdict predicted before the dry run. */
   readonly predicted?: Trace['verdict']
@@ -29,7 +29,7 @@ export function tracesToJson(results: readonly TracedRequest[]): unknown {
   return { version: traceJsonVersion, traces: results.map(requestToJson) }
 }
 
-/** The Pod of a traced workload, or null. */
+/** Returns the trace of the Pod that a workload would create, or null. */
 function getPodTrace({ request, trace }: TracedRequest): TracedRequest | null {
   if (trace.pods === undefined) return null
   const pod = createPodRequest(trace.objects.at(-1) ?? null, request.namespace)
@@ -259,7 +259,7 @@ function formatRules(rules: readonly TraceStep[], showAll: boolean): readonly st
 const formatOrigin = (origin: PolicyOrigin): string =>
   `${formatOriginType(origin)} ${formatOriginTitle(origin)}`
 
-/** Names the engine's rule that denies the request. */
+/** Names the Kyverno or Gatekeeper rule that denies the request. */
 function formatDeniedBy({ verdict, steps }: Trace): readonly string[] {
   const denials = steps.filter(({ outcome, isNotReached }) => outcome === 'denied' && !isNotReached)
   const step = denials.find(({ certainty }) => certainty === 'observed') ?? denials[0]

@@ -34,7 +34,7 @@ export function addTree(program: Command): void {
     })
 }
 
-/** Returns the exit code. */
+/** Returns the exit code: 0 for success, 1 if the object does not exist, 3 if loading failed. */
 async function printTree(
   source: OpenedSource,
   type: string,
@@ -99,7 +99,7 @@ function formatTreeJson(
     object: objectReference(api, node.object ?? { kind: node.kind, namespace: '', name: '', ref: null }),
     health: node.health.state ?? 'none',
     reason: healthLabel(node.health),
-    worstBelow: node.descendantHealth ?? 'none',
+    worstBelow: node.descendantHealth ?? 'none', // The released JSON name for the worst descendant health.
     exists: node.type === 'unknown' ? null : node.type === 'object',
     cause: node.cause && { code: node.cause.code, title: node.cause.title, detail: node.cause.detail },
   }))

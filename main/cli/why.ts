@@ -46,7 +46,7 @@ function ruleOf(target: CauseTarget): string {
   return target.type === 'webhook' ? target.selection.webhook : ''
 }
 
-/** Returns whether the result is complete. */
+/** Returns whether the result is complete. An incomplete result exits with code 3. */
 async function printCauses(source: OpenedSource, text: string, options: WhyOptions): Promise<boolean> {
   const { engine, entry, api, signal } = source
   const params = { contexts: [entry.id], text, namespace: options.namespace ?? '' }
@@ -56,6 +56,7 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
     signal,
   )
   const denials = findDenials(text)
+  // Only failures have a root cause to look for. An intentional denial does not.
   const malfunctions = denials.map(isMalfunction)
   const problems = malfunctions.includes(true) ? await readProblems(source) : null
   const incomplete = new Set(denials.length === 0 ? ['Error not recognized.'] : [])

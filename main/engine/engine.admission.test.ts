@@ -105,6 +105,7 @@ test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
     ]
     expect(summarize(large)).toEqual(summarize(small))
     if (operation === 'DELETE') return
+    // Large objects are sent separately, as JSON text.
     expect(large.trace.objects).toEqual([])
     const objects = JSON.parse(large.objectsText ?? '') as unknown[]
     expect(objects).toHaveLength(small.trace.objects.length)
@@ -236,6 +237,7 @@ test('audits the cluster, exports the findings and releases its resources', asyn
   expect(view.done).toBe(view.total)
   expect(view.groups.length).toBeGreaterThan(0)
   const { text } = await engine.handlers['admission.exportAudit']({ run: view.run, format: 'csv' }, signal)
+  // Exclude the header and the empty string after the final line break.
   expect(text.split('\r\n').length - 2).toBe(
     view.totals.findings + (view.engines?.totals.findings ?? 0) + getEngineGaps(view.engines).length,
   )

@@ -58,7 +58,7 @@ function object(apiVersion: string, kind: string, name: string, rest: object, na
   }
 }
 
-/** A webhook in namespace acme whose Pod mounts a certificate. */
+/** A webhook whose Pod mounts `servingCert`, and a policy whose expression fails on an existing ConfigMap. */
 function clusterYaml(servingCert: string, secretKind = 'Secret'): string {
   const clientConfig = {
     service: { namespace: 'acme', name: 'hook', port: 443, path: '/x' },

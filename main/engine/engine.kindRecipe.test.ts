@@ -1,4 +1,4 @@
-/** Checks CONTRIBUTING's recipe: one registry entry makes a kind a workload in every feature. */
+/** As CONTRIBUTING.md describes, one registry entry makes a kind a workload in every feature. */
 import { expect, it, vi } from 'vitest'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { LiveView } from '#main/cluster/live/index.ts'

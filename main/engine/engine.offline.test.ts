@@ -13,7 +13,7 @@ const home = mkdtempSync(join(tmpdir(), 'offline-'))
 const snapshot = join(home, 'cluster.json')
 const { signal } = new AbortController()
 const startEngine = (): Promise<Engine> => createEngine({ host: 'serve', version: '0', env: { HOME: home } })
-/** Class R cases depend only on API objects. Their expectations were recorded on a real API server. */
+/** Admission test cases recorded on a real API server. Those with `class: 'R'` depend only on API objects. */
 const variants = readCases('core')
   // Case W27 is excluded because it calls an unreachable webhook.
   .filter(item => item.class === 'R' && item.id !== 'W27')

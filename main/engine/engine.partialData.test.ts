@@ -78,6 +78,7 @@ async function open(engine: Engine, name: string) {
   return api
 }
 
+/** Runs every probe. A probe reads one stream or CLI command and reduces its output to keyed verdicts. */
 function runProbes(isSnapshot: boolean, fault?: Fault): Promise<readonly ProbeResult[]> {
   return withEngine(fault, async (engine, home) => {
     const [snapshot, manifest] = [join(home, 'snapshot'), join(home, 'change.yaml')]

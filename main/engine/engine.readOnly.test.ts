@@ -11,6 +11,7 @@ import { createEngine, type Engine } from './engine.ts'
 const home = mkdtempSync(join(tmpdir(), 'read-only-'))
 const env = { HOME: home, USERPROFILE: home }
 const settingsFile = join(settingsFolder(env, process.platform), 'settings.json')
+// The trailing comma makes the JSON invalid. Settings keys and error reasons say "protected" for read-only.
 const invalidSettings = '{\n  "protectedContexts": [],\n}\n'
 const { signal } = new AbortController()
 let engine: Engine
@@ -45,6 +46,7 @@ test('rejects a planned write while the settings are invalid, and accepts it onc
     },
     signal,
   )
+  // This plan needs no typed confirmation.
   const send = () => engine.handlers['writes.send']({ plan: plan.id, typed: '' }, signal)
   writeFileSync(settingsFile, invalidSettings)
   await expect(send()).rejects.toThrow('Repair the file')

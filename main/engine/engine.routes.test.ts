@@ -13,6 +13,7 @@ import {
 } from '#test/support/routeObjects.ts'
 import { createEngine } from './engine.ts'
 
+// In `routeObjects`, the ingress controller Pod edge/proxy routes Ingress `site` to port 8080 of store/web.
 let home: string
 let engine: Awaited<ReturnType<typeof createEngine>>
 

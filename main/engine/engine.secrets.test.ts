@@ -124,7 +124,7 @@ async function handleRequest(request: IncomingMessage, response: ServerResponse)
   setTimeout(() => response.end(text.slice(middle)), 20)
 }
 
-/** Accepts any credentials, and serves Secrets and errors that echo them. */
+/** Handles `/open`: accepts any credentials, and serves a Secret and errors that contain its data. */
 function handleAuthorized(url: string, response: ServerResponse): unknown {
   const json = (status: number, value: unknown): unknown => {
     response.writeHead(status, { 'content-type': 'application/json' })

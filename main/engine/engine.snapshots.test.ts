@@ -67,6 +67,7 @@ it('opens a snapshot without blocking, then lists its objects', async () => {
   await call('contexts.open', context)
   expect(sessionStateOf(context)?.phase).toBe('connecting')
   await waitUntil(() => sessionStateOf(context)?.phase === 'ready')
+  // 'dump' is the placeholder version that snapshots report.
   expect(sessionStateOf(context)).toMatchObject({ serverVersion: 'dump' })
   const api = engine.contexts.get(context)
   await waitUntil(() => api.discovery.get().readAt > 0)

@@ -393,7 +393,7 @@ function createWriteServices(
       const operation = {
         type: 'delete',
         propagation: 'Background',
-        grace: -1,
+        grace: -1, // Use each object's default grace period.
         preconditions: 'uid',
       } as const
       return operations['operations.plan']({ context, targets: [...refs], operation }, signal)

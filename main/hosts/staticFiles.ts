@@ -20,7 +20,7 @@ const contentTypes: Readonly<Record<string, string>> = {
 }
 
 /**
- * Reads a renderer asset and adds the headers that both hosts send. Returns 404 for unknown file types and
+ * Reads a renderer asset and adds security and caching headers. Returns 404 for unknown file types and
  * paths outside `folder`.
  * @param path the percent-encoded URL path
  */

@@ -25,8 +25,8 @@ function createUrlBuilder(view: Address['view']): (context: ContextId) => string
 
 /**
  * Builds the URL of each view. Each segment is encoded once, so any Kubernetes name is safe.
- * Some keys keep their released names: `place` holds a view's parameters, `question` an admission query and
- * `looks` the log display options. So do the view IDs `journal`, `fleet`, `scratchpad` and `whatif`.
+ * Legacy keys: `place` and `scratch` (view parameters), `question` (admission query), `looks` (log display).
+ * Legacy view IDs: `journal` (History), `fleet` (Clusters), `scratchpad` (Playground), `whatif` (Trace).
  */
 export const addressOf = {
   /** A view of a context with its default parameters. */
@@ -110,7 +110,7 @@ function toAccessParams({ resource, namespace, name }: ObjectRef): Partial<Acces
   }
 }
 
-/** The address that shows the cause of a denial. */
+/** The URL that shows the cause of a denial. */
 function getCauseUrl(context: ContextId, target: CauseTarget): string {
   switch (target.type) {
     case 'release':
@@ -150,7 +150,7 @@ export function parseAddress(text: string): Address | null {
   return null
 }
 
-/** Removes text that earlier versions stored in addresses, such as Secret manifests. */
+/** Removes the manifest text that earlier versions stored in URLs, because it can contain Secrets. */
 export function withoutSecrets(text: string): string {
   if (!/[?&](?:yaml|text|draft)=/.test(text)) return text
   const address = parseAddress(text)

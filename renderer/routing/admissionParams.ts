@@ -47,7 +47,7 @@ export function formatPlaygroundParams(
   const textParam = text !== '' && toTextParam('text', text)
   return toQueryString({
     ...toAdmissionValues(query),
-    scratch: type === 'policy' && type,
+    scratch: type === 'policy' && type, // The URL parameter keeps its released name.
     from,
     ...textParam,
   })

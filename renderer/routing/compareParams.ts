@@ -14,10 +14,10 @@ export interface CompareParams {
   readonly tab: 'objects' | 'kind' | 'manifests'
   readonly before: ComparedObject
   readonly after: ComparedObject
-  /** For the `kind` tab: the other context, and the kind as `apps/v1/deployments`. Empty if unset. */
+  /** For the `kind` tab: the other context, and a resource such as `apps/v1/deployments`. Empty if unset. */
   readonly other: ContextId
   readonly kind: string
-  /** For the `manifests` tab: a file or folder on the machine that runs the engine. */
+  /** For the `manifests` tab: a file or folder on the machine that runs Gatehouse. */
   readonly path: string
 }
 

@@ -9,7 +9,7 @@ export function getDefaultNamespaces(context: ContextId): readonly string[] {
   return ownValue(currentSettings()?.defaultNamespaces, context) ?? fromKubeconfig
 }
 
-/** The address of a kind's list in the context's default namespaces. */
+/** The URL of a resource's list in the context's default namespaces. */
 export function getDefaultListUrl(
   context: ContextId,
   { namespaced = true, ...kind }: Resource & { readonly namespaced?: boolean },

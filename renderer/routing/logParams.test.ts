@@ -22,7 +22,7 @@ it('ignores invalid parameters', () => {
       ...defaultLogFilter,
       fields: [{ key: 'status', how: 'is', value: '' }],
     },
-    // `looks` is the released name of the display options.
+    // `looks` holds the display options. The key is kept for compatibility.
     looks: { ...defaultLogDisplay, search: { ...defaultLogDisplay.search, isPattern: true } },
   })
 })

@@ -26,7 +26,7 @@ export interface LogDisplayOptions {
   readonly search: LogSearch
 }
 
-/** Route parameters of the logs view. `looks` is the released name of the display options. */
+/** Route parameters of the logs view. `looks` holds display options; the key is kept for compatibility. */
 export interface LogParams {
   readonly target: LogTarget
   readonly options: LogOptions

@@ -1,7 +1,7 @@
 import { createContext, use } from 'react'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 
-/** Opens a context without leaving the current view, prompting for confirmation if required. */
+/** Opens a kubeconfig context without leaving the current view, prompting for confirmation if required. */
 export type OpenContextHandler = (entry: ContextEntry) => void
 
 /** Provided by the shell, which owns the confirmation dialog. */

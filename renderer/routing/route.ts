@@ -1,6 +1,6 @@
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** Converts between the addresses of one view and URL fragments. */
+/** Converts between URL fragments and the addresses (view ID and parameters) of one view. */
 export interface Route<A extends { readonly view: string }> {
   readonly view: string
   /** The path segment that selects the view. */
@@ -20,7 +20,7 @@ interface RouteOptions<Params> {
   parse?(query: URLSearchParams, segments: readonly string[]): Params | null
   /** The rest of the fragment after `path`, including the query. */
   format?(params: Params): string
-  /** Gives each value its own tab. Without it, a view has one tab per context. */
+  /** Each distinct key opens its own tab. Without it, a view has one tab per context. */
   key?(params: Params): string
 }
 

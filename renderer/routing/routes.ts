@@ -45,12 +45,13 @@ const diagnostics: Route<{ readonly view: 'diagnostics'; readonly tab: string }>
   identity: () => 'diagnostics',
 }
 
+/** `question` is the released field name for an admission query. */
 const admissionParams = {
   parse: (query: URLSearchParams) => ({ question: parseAdmissionQuery(query) }),
   format: ({ question }: { readonly question: AdmissionQuery }) => formatAdmissionQuery(question),
 }
 
-/** A legacy route to the Trace view, kept for existing links. It shares the Trace tab. */
+/** A legacy route to the Trace view, kept for existing links. It shares the Trace (`whatif`) tab. */
 const pipeline: Route<{
   readonly view: 'pipeline'
   readonly context: string

@@ -22,7 +22,7 @@ import { joinParts } from './tabTitles.ts'
 import { getTileStatus } from './tileStatus.ts'
 import { useDropTarget } from './useDropTarget.ts'
 
-/** Open contexts as tiles, with home above and settings below. */
+/** The vertical navigation rail: one tile per context, between the home and settings buttons. */
 export const ContextRail = memo(function ContextRail({ current }: { readonly current: Address }) {
   const items = useRail()
   const tilesRef = useRef<HTMLUListElement>(null)

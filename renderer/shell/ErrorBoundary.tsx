@@ -60,7 +60,7 @@ export function reportRendererError(error: unknown): void {
   const message = errorMessage(error).slice(0, 2000)
   const stack = (error instanceof Error ? (error.stack ?? '') : '').slice(0, 20_000)
   engine.call('diagnostics.report', { message, stack }).catch(() => {
-    // Fall back to the console if the engine is unreachable.
+    // Fall back to the console if the main process is unreachable.
     console.error(error)
   })
 }

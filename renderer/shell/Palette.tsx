@@ -53,7 +53,7 @@ function Search({ onClose, ...source }: PaletteProps) {
     else return
     event.preventDefault()
   }
-  // An input drops line breaks, which the error parser needs to find line prefixes.
+  // An <input> drops line breaks, but parsing a pasted error needs them, so they are inserted as ↵.
   const insertMultilineError = (event: SyntheticEvent<HTMLInputElement>, data: string) => {
     if (!data.includes('\n') || findDenials(data).length === 0) return
     event.preventDefault()

@@ -21,7 +21,7 @@ const OperationDialog = lazyNamed(
 
 const PlanReview = lazyNamed(async () => (await import('#renderer/features/writes/index.ts')).PlanReview)
 
-/** The dialogs that any view can open: container actions, operations and the plan review. */
+/** Dialogs that any view can open: Pod streams (such as exec or port forward), operations and plan review. */
 export function RequestedDialogs() {
   const stream = useStreamDialog()
   const plan = useReview()

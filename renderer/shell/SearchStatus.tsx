@@ -9,7 +9,7 @@ import type { ObjectSearch } from './useObjectSearch.ts'
 interface SearchStatusProps {
   readonly search: ObjectSearch
   readonly hasItems: boolean
-  readonly isWaiting: boolean
+  readonly isWaiting: boolean // The user pressed Enter before the best match was known.
 }
 
 const reasons: Partial<Record<SkippedResource['code'], string>> = {

@@ -94,7 +94,7 @@ function ContextView({ address }: { readonly address: ContextAddress }) {
     if (isClosed) wasReady.current = false
     if (!wasReady.current) return <ConnectionView entry={entry} session={session} />
   }
-  // Keep the same element tree when contexts are merged into a list, to preserve focus.
+  // Keep the same element tree when a list becomes multi-context, to preserve focus.
   return (
     <>
       {!isMerged && entry !== null && <ConnectionBanner entry={entry} session={session} />}

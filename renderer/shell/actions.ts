@@ -109,7 +109,7 @@ function getCompareUrl(context: ContextId): string | null {
   return addressOf.compare(context, { tab: 'kind', kind: [group, version, resource].join('/') })
 }
 
-/** Closes a context and removes it from the rail. Its tabs are restored when it is reopened. */
+/** Closes a context and removes it from the navigation rail. Its tabs are restored when it is reopened. */
 export function closeContext(context: ContextId): void {
   removeFromRail(context)
   callContextMethod('contexts.close', context)

@@ -30,7 +30,7 @@ export function resolveLink(
   return { type: 'confirm', candidates, address: filtered }
 }
 
-/** Drops closed contexts from a merged list, because the user confirms only the primary context. */
+/** Drops closed contexts from a multi-context list, because the user confirms only the primary context. */
 function omitClosedContexts<A extends Address>(address: A, isOpen: (context: ContextId) => boolean): A {
   if (address.view !== 'list') return address
   return { ...address, query: { ...address.query, merged: address.query.merged.filter(isOpen) } }

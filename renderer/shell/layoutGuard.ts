@@ -1,6 +1,6 @@
 /**
  * Prevents a window from overwriting its saved layout. A window that opens while the settings file is invalid
- * starts without that layout, so it must merge it after the file is repaired.
+ * starts without that layout, so it cannot save until the file is repaired and the saved layout is merged.
  */
 export class LayoutGuard {
   canSave = true
@@ -13,7 +13,7 @@ export class LayoutGuard {
     this.#read = read
   }
 
-  /** @param reason The settings problem's reason, or undefined if there is no problem. */
+  /** @param reason The reason code of the settings file's error, or undefined if the file is valid. */
   onProblemChange(reason: string | undefined): void {
     this.#cancelRead?.()
     this.#cancelRead = undefined

@@ -19,7 +19,7 @@ export interface PaletteItem {
   readonly run: () => void
 }
 
-/** Uses the `matchScore` scale. An exact object match ranks between exact and prefix kind matches. */
+/** Uses the `scoreMatch` scale. An exact object match ranks between exact and prefix kind matches. */
 const objectScores: Readonly<Record<SearchHit['match'], number>> = {
   exact: 90,
   prefix: 55,
@@ -55,7 +55,7 @@ export function findBestMatches(
     .map(({ item }) => item)
 }
 
-/** Whether the text is the full name of a kind, context, view or command, which no object can outrank. */
+/** Whether the query is the full name of a kind, context, view or command, which no object can outrank. */
 export function isExactMatch(item: PaletteItem | undefined, text: string): boolean {
   return item !== undefined && rank(item, text) > objectScores.exact
 }
@@ -67,7 +67,7 @@ export function isExactMatch(item: PaletteItem | undefined, text: string): boole
 export function getEnterDelayMs(best: PaletteItem | undefined, text: string): number {
   if (best === undefined) return Number.POSITIVE_INFINITY
   if (best.object !== undefined) return 3000
-  // Object names contain no spaces, so multi-word text does not need to wait for the search.
+  // Object names contain no spaces, so a multi-word query does not need to wait for the search.
   return /\s/.test(text.trim()) ? 0 : 500
 }
 

@@ -5,7 +5,7 @@ import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { mergeOrder, moveItem, reconcileOrder } from './order.ts'
 
-/** A context shown in the rail. */
+/** A context shown in the navigation rail, the vertical context switcher. */
 export interface RailItem {
   readonly context: ContextId
   /** Null if the context is not open, such as one restored from the previous session. */

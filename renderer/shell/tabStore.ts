@@ -143,7 +143,7 @@ export function closeTabAt(context: ContextId, index: number): void {
   navigate(tabs.addresses[tabs.active] ?? addressOf.contexts(), { replace: true })
 }
 
-/** Closes the active tab and returns to the previous tab, from which it was opened. */
+/** Closes the active tab if it shows `address`, and activates the tab to its left. */
 export function closeTabAndReturn(context: ContextId, address: Address): void {
   const tabs = tabsOf(store.getState(), context)
   if (tabs.addresses[tabs.active] !== formatAddress(address)) return

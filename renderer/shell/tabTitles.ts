@@ -29,7 +29,7 @@ export function getCompareDetail({ tab, before, kind, path }: CompareParams): st
   return (tab === 'kind' ? kind : path).split('/').at(-1) ?? ''
 }
 
-/** Returns the selected kind or operation. */
+/** Returns the selected kind, or the shortened operation, such as `GET pods/{name}`. */
 export function getExplorerDetail({ tab, kind, operation }: ExplorerParams): string {
   return tab === 'schema'
     ? (kind.split('/').at(-1) ?? '')
@@ -46,7 +46,7 @@ export function getFallbackTitle(resource: string): string {
   return resource.slice(0, 1).toUpperCase() + resource.slice(1)
 }
 
-/** Summarizes a list's namespaces and contexts. */
+/** Summarizes a list's namespaces and contexts. `merged` holds the contexts shown besides the tab's own. */
 export function getListDetail({
   namespaces,
   merged,

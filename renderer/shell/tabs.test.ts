@@ -58,6 +58,7 @@ describe('tabs of a context', () => {
     expect(visit(tabs, shopPods)).toEqual({ addresses: [shopPods], active: 0, preview: 0 })
   })
 
+  // `whatif` and `pipeline` are both URL routes of the Trace view.
   it('reuses the Trace tab when its query changes', () => {
     const tabs = visit(noTabs, '#/c/dev/whatif', true)
     const next = '#/c/dev/whatif?op=delete&ns=shop'

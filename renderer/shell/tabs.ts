@@ -1,7 +1,7 @@
 import { getTabIdentity, parseAddress } from '#renderer/routing/index.ts'
 import { moveItem } from './order.ts'
 
-/** The tabs of one context. */
+/** The tabs of one context. Each address is the in-app URL of a tab, and `active` is an index. */
 export interface ContextTabs {
   readonly addresses: readonly string[]
   readonly active: number
@@ -58,7 +58,6 @@ export function mergeSaved(open: ContextTabs, saved: ContextTabs): ContextTabs {
   return rearrange(tabs, [...missing, ...open.addresses], missing.length + open.active)
 }
 
-/** Makes a tab permanent. */
 export function keepTab(tabs: ContextTabs, index: number): ContextTabs {
   return index === tabs.preview ? { ...tabs, preview: undefined } : tabs
 }

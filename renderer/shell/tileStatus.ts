@@ -9,7 +9,7 @@ export interface TileStatus {
   readonly badge: Tone | null
 }
 
-/** @param session null when the context is not open */
+/** `session` is null if the context is not open, and `entry` if it is no longer in any kubeconfig. */
 export function getTileStatus(session: SessionState | null, entry: ContextEntry | null): TileStatus {
   const isSnapshot = entry?.origin === 'snapshot'
   if (session?.phase !== 'ready') {

@@ -118,7 +118,7 @@ function getCreateCommands(
 ): readonly PaletteItem[] {
   const [verb, ...words] = text.trim().toLowerCase().split(/\s+/)
   const name = words.join('')
-  // `create policy` lists the policy templates.
+  // Skip `create policy`, which matches the policy template commands instead.
   if ((verb !== 'create' && verb !== 'new') || name === '' || name === 'policy') return []
   return getPreferredKinds(resources)
     .filter(kind => kind.verbs.includes('create') && kindNames(kind).some(alias => alias.startsWith(name)))

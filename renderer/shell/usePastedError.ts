@@ -36,7 +36,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
     context === null ||
     currentStream.error !== null ||
     ['missing', 'unknown'].includes(currentCauses[index]?.state ?? '')
-  // Errors come before warnings, which kubectl prints first.
+  // List errors first, although kubectl prints warnings first.
   const order = [...denials.keys()].sort(
     (a, b) => Number(denials[a]?.isWarning) - Number(denials[b]?.isWarning),
   )

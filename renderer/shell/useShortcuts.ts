@@ -32,7 +32,7 @@ const rowMoves: ReadonlySet<string> = new Set([
   'ArrowDown',
   'ArrowUp',
 ] satisfies (ActionId | `Arrow${string}`)[])
-/** Actions that go to the view's rows when the focus is elsewhere, but not in a text field. */
+/** Actions that are forwarded to the view's rows even without focus, unless a text field has it. */
 const rowActions: ReadonlySet<string> = new Set([
   'yaml',
   'summary',
@@ -91,7 +91,7 @@ function findHandler(
   return ownValue(handlers, command) ?? null
 }
 
-/** Shortcuts that cannot be rebound. */
+/** Shortcuts that cannot be rebound. `railContexts` are those in the context switcher, in order. */
 function findFixedHandler(
   event: KeyboardEvent,
   { context, railContexts, showPalette }: ShortcutState,
@@ -109,7 +109,7 @@ function findFixedHandler(
     if (isHorizontalArrow && (!isTextInput(event.target) || isInTerminal(event.target)))
       return () => cycleDockTab(key === 'ArrowLeft' ? -1 : 1)
   }
-  // Mod Shift W belongs to the menu's Close Window.
+  // Ctrl/Cmd+Shift+W is reserved for the Close Window menu item.
   if (key === 'w' && !event.shiftKey && context !== null) return () => closeActiveTab(context)
   const targetContext = /^[1-9]$/.test(key) ? railContexts[Number(key) - 1] : undefined
   return targetContext === undefined ? null : () => navigate(getContextUrl(targetContext))

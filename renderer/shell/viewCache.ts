@@ -9,7 +9,7 @@ export interface CachedView {
 
 /** The number of recent views to keep mounted, so that switching back is instant. */
 const maxRecentViews = 8
-/** The last view of this many contexts also stays mounted. */
+/** Each context's last view also stays mounted, for up to this many contexts. */
 const maxContexts = 20
 
 /** `lastVisit` is a sequence number. Higher values are more recent. */

@@ -33,11 +33,11 @@ interface AnyAddress {
 
 interface ViewOptions<A> {
   readonly title: string
-  /** Receives the fields of the address as props. */
+  /** Receives the fields of the address (the parsed route) as props. */
   readonly component: FunctionComponent<A>
   /** Adds the view to the sidebar and the palette. */
   readonly nav?: NavEntry
-  /** Other words that find the view in the palette. */
+  /** Additional search terms for the command palette. */
   readonly keywords?: readonly string[]
   /** Marks an alternative route to another view. Aliases have no section tab or palette entry. */
   readonly isAlias?: boolean
@@ -50,7 +50,7 @@ export type View = ViewOptions<AnyAddress> & { readonly id: Address['view'] }
 
 const views = new Map<string, View>()
 
-/** Gives a route its component, tab title, sidebar entry and palette entry. See `views.tsx`. */
+/** Registers a route's component, tab title, sidebar entry and palette entry. See `views.tsx`. */
 export function registerView<Id extends Address['view']>(
   id: Id,
   options: ViewOptions<Extract<Address, { readonly view: Id }>>,
@@ -70,7 +70,7 @@ export function getNavViews(entry?: NavEntry): readonly View[] {
   )
 }
 
-/** The address of a view without parameters. */
+/** The URL of a view without parameters. */
 export function getDefaultUrl({ id }: View, context: ContextId): string {
   return addressOf.view(context, id)
 }

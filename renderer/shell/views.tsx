@@ -1,4 +1,4 @@
-/** Registers all views in sidebar order. View IDs and address fields keep released names: see routes.ts. */
+/** Registers all views in sidebar order. IDs such as `fleet` are kept for URL compatibility (see routes.ts). */
 
 import {
   Braces,

@@ -12,7 +12,7 @@ let pageId: string | undefined
 
 const repairListeners = new Set<(layout: WindowLayout) => void>()
 
-// Opens its own settings stream, because the shared one may still be stale when the error clears.
+// After the settings file is repaired, reload it on a new stream, because the shared one may be stale.
 const guard = new LayoutGuard(onRead => {
   const stream = engine.openStream(
     'settings.get',
@@ -71,7 +71,7 @@ export function saveLayout(layout: Partial<WindowLayout>): void {
 
 const saveDebounceMs = 800
 
-/** Saves shortly after a store changes, and before the window closes. Returns a function that stops. */
+/** Saves shortly after a store changes, and before the window closes. Returns an unsubscribe function. */
 export function saveOnChange(subscribe: (listener: () => void) => () => void, save: () => void): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   const flush = () => {

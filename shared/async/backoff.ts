@@ -1,8 +1,7 @@
 export interface Backoff {
-  /** First delay in milliseconds. */
   readonly initial: number
   readonly factor: number
-  /** Upper bound of a delay in milliseconds, before jitter. */
+  /** Upper bound of a delay, before jitter. */
   readonly maximum: number
   /** The randomized fraction of each delay, 0 to 1. Keeps clients from reconnecting in lockstep. */
   readonly jitter: number

@@ -5,10 +5,7 @@ const maxEditLength = 2000
 
 type IndexPair = readonly [before: number, after: number]
 
-/**
- * The index pairs of a longest common subsequence. If the edit limit is exceeded, only the common prefix and suffix
- * are paired.
- */
+/** Index pairs of a longest common subsequence. Above the edit limit, pairs only the prefix and suffix. */
 export function alignSequences(before: readonly string[], after: readonly string[]): readonly IndexPair[] {
   const minLength = Math.min(before.length, after.length)
   let prefixLength = 0

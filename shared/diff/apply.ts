@@ -12,7 +12,7 @@ import { guessedDefaults } from './pairing.ts'
 import { type Shape, unknownShape } from './shape.ts'
 
 /**
- * Returns a copy of `value` with the changes applied. `value` and `shape` must be the ones the changes were
+ * Returns a copy of `value` with the changes applied. `value` and `schema` must be those the changes were
  * computed from. Throws if a path does not resolve.
  */
 export function applyChanges(

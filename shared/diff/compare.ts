@@ -67,7 +67,7 @@ interface PathNode {
 /** Recursion limit. The API server accepts 10,000 levels, which would overflow the stack. */
 const maxDepth = 500
 
-/** Diffs two values, ignoring key order. `1` differs from `"1"`, and null from an absent field. */
+/** Diffs two values, ignoring key order. `1` differs from `"1"`, and null differs from an absent field. */
 export function compare(before: unknown, after: unknown, options: CompareOptions = {}): DiffNode {
   return compareValues(before, after, options.shape ?? unknownShape, null, options)
 }

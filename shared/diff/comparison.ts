@@ -19,7 +19,7 @@ export function kindKey({ group, resource }: Pick<Resource, 'group' | 'resource'
   return group === '' ? resource : `${group}/${resource}`
 }
 
-/** Returns the rules for one kind. `paths` is keyed by `kindKey`; `''` applies to all kinds. */
+/** Returns the options for one kind. `paths` is keyed by `kindKey`; `''` applies to all kinds. */
 export function getIgnoreOptions(
   {
     paths,

@@ -3,6 +3,7 @@ import { alignSequences } from './align.ts'
 import { canonicalize } from './normalize.ts'
 import type { ListPairing } from './shape.ts'
 
+/** An item's index in the old list (`from`) and the new list (`to`), or null where it is absent. */
 export interface ItemPair {
   readonly element: PathElement
   readonly from: number | null
@@ -15,10 +16,7 @@ export interface PairedItems {
   readonly isKeyed: boolean
 }
 
-/**
- * Merge keys of the built-in kinds, tried in order when there is no schema. A key applies only if every item
- * has it and it is unique within each list.
- */
+/** Built-in merge keys, tried in order if there is no schema. A key must be unique and set on every item. */
 const candidateKeys: readonly (readonly string[])[] = [
   ['name'],
   ['key'],
@@ -118,7 +116,7 @@ function indexByElement(
   return byKey
 }
 
-/** Pairs equal items by longest common subsequence, then the rest by position if their types match. */
+/** Pairs equal items by longest common subsequence, then by position (mappings only with mappings). */
 function pairBySequence(before: readonly unknown[], after: readonly unknown[]): readonly ItemPair[] {
   const anchors = alignSequences(before.map(canonicalize), after.map(canonicalize))
   const pairs: ItemPair[] = []

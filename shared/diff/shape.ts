@@ -16,10 +16,10 @@ export type ListPairing =
 export interface Shape {
   field(name: string): Shape
   item(): Shape
-  /** Returns null if the schema specifies no pairing; it is then inferred from the items. */
+  /** Returns null if the schema specifies no list type; it is then inferred from the items. */
   pairing(): ListPairing | null
   /**
-   * How server-side apply merges the list: by list type only, defaulting to atomic. See apimachinery's
+   * How server-side apply merges the list: by its declared type only, or as atomic. See apimachinery's
    * pkg/util/managedfields, which ignores patch strategies.
    */
   appliedPairing(): ListPairing
@@ -59,7 +59,7 @@ export interface SchemaSet {
 }
 
 /**
- * Builds a `Shape` from an OpenAPI v3 schema. Lists pair by `x-kubernetes-list-type` and
+ * Builds a `MergeSchema` from an OpenAPI v3 schema. List items are matched by `x-kubernetes-list-type` and
  * `x-kubernetes-list-map-keys`, falling back to `x-kubernetes-patch-merge-key`.
  */
 export function shapeFromSchema(schema: SchemaSet): Shape {
@@ -76,7 +76,7 @@ export function shapeFromSchema(schema: SchemaSet): Shape {
   return resolve(Object.hasOwn(schema.schemas, schema.root) ? schema.schemas[schema.root] : null)
 }
 
-/** @param outer the node that references `target`; its extensions and description take precedence */
+/** @param referrer the node that references `target`; its extensions and description take precedence */
 function createShape(target: Fields, outer: Fields, resolve: (node: unknown) => Shape): Shape {
   const getExtension = (name: string): unknown => outer[name] ?? target[name]
   const properties = isMapping(target.properties) ? target.properties : null

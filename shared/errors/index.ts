@@ -22,7 +22,7 @@ export interface AppErrorBody {
   readonly message: string
   /** ID of the context in which the error occurred. */
   readonly context?: string
-  /** The failed operation, e.g. `list pods in namespace shop`. */
+  /** The failed operation, e.g. `list pods in namespace shop`. The key is part of the JSON output. */
   readonly resource?: string
   /** The HTTP status code, if the server responded. */
   readonly status?: number

@@ -107,7 +107,7 @@ export interface RisksResult {
 export interface FlowResult {
   readonly type: 'flow'
   readonly schemas: readonly (Omit<FlowSchemaRow, 'rules'> & { readonly limit: string })[]
-  /** Null if no FlowSchema matches, or an error message if the query is incomplete. */
+  /** Null if no FlowSchema matches, or a message if the query or the loaded data is incomplete. */
   readonly match: { readonly name: string; readonly rule: number } | string | null
 }
 

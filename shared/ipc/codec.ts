@@ -63,7 +63,7 @@ export class FrameDecoder {
   readonly #parts = new Map<number, string[]>()
   readonly #limit: number
 
-  /** @param limit the maximum message length in UTF-16 code units */
+  /** @param maxLength the maximum message length in UTF-16 code units */
   constructor(limit = 512 * 1024 * 1024) {
     this.#limit = limit
   }

@@ -9,7 +9,7 @@ const ignoreOptions = z.strictObject({
   paths: z.array(z.string().max(1000)).max(200),
 })
 
-/** An object that differs between two contexts, or exists in only one. */
+/** An object that differs between two contexts (`before` and `after`), or exists in only one. */
 export interface KindDifference {
   readonly namespace: string
   readonly name: string

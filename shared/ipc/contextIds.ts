@@ -8,8 +8,8 @@ export function getContextIds({ id, aliases = [] }: ContextIdentity): readonly C
 }
 
 /**
- * Adds or removes all of a context's IDs in `readOnlyIds`. The real path is included so that the context
- * stays read-only after a symlink is removed.
+ * Adds or removes all of a context's IDs in `readOnlyIds`. One alias uses the kubeconfig's real path, so the
+ * context stays read-only after a symlink to the file is removed.
  */
 export function withReadOnly(
   readOnlyIds: readonly ContextId[],

@@ -13,14 +13,14 @@ export type SignIn =
   | { readonly type: 'basic' }
   | { readonly type: 'none' }
 
-/** A kubeconfig context as listed on the start page. Contains no credentials. */
+/** A kubeconfig context, without credentials. The CLI prints it as JSON, so field names must stay stable. */
 export interface ContextEntry {
   readonly id: ContextId
   /** The name in the kubeconfig. Commands, links and exports use it. */
   readonly name: string
   /** The name to show: `shortName`, followed by `subtitle` if another context has the same short name. */
   readonly label: string
-  /** The alias, or the cluster part of a generated name. */
+  /** The user-defined alias, or the cluster part of a generated name. */
   readonly shortName?: string
   /** Distinguishes contexts with the same short name. Defaults to provider, region and account. */
   readonly subtitle?: string
@@ -60,6 +60,7 @@ export interface ContextEntry {
 export interface KubeconfigFile {
   readonly path: string
   readonly from: 'KUBECONFIG' | 'default' | 'added' | 'pasted'
+  /** The number of contexts in the file. */
   readonly contexts: number
   readonly problem?: AppErrorBody
 }

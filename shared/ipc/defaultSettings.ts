@@ -8,16 +8,16 @@ export const defaultSettings: Settings = {
   namespaces: {},
   usedNamespaces: {},
   defaultNamespaces: {},
-  protectedContexts: [], // Stored keys keep their released names: "protected" means read-only.
+  protectedContexts: [], // Read-only contexts. Stored keys cannot be renamed.
   protectedIds: [],
-  confirmTyping: [],
+  confirmTyping: [], // Contexts that require a typed confirmation.
   contextAliases: {},
   colours: {},
   consents: [],
   lastOpened: {},
   tabs: {},
   windows: {},
-  rail: [],
+  rail: [], // Contexts in the sidebar.
   lists: {},
   pinned: ['/pods', 'apps/deployments'],
   snapshots: [],

@@ -8,7 +8,7 @@ import type { WatchFallback } from './tables.ts'
 export interface ConnectionStats {
   readonly context: ContextId
   readonly watches: number
-  readonly fallback?: WatchFallback | undefined
+  readonly fallback?: WatchFallback | undefined // Set if watch events may not be arriving.
   readonly requestsInFlight: number
   /** Median latency of recent requests; null before the first request. */
   readonly medianMs: number | null
@@ -39,7 +39,7 @@ export interface LogLine {
   readonly fields: string
 }
 
-/** The lines logged since the previous frame. The first frame contains the whole buffer. */
+/** The lines logged since the previous stream update. The first update contains the whole buffer. */
 export interface LogFrame {
   readonly lines: readonly LogLine[]
   /** The number of lines evicted before they could be sent. */
@@ -61,7 +61,7 @@ export interface RequestTiming {
   readonly startedAt: number
   /** The HTTP status; null until a response arrives. */
   readonly status: number | null
-  /** Set if the request failed without a response. */
+  /** The error kind, if the request ended with an error. */
   readonly failure: AppErrorKind | null
   /** Time to response headers; null until they arrive. */
   readonly headersMs: number | null

@@ -27,7 +27,7 @@ export interface EventGroup {
   readonly kind: string
   readonly namespace: string
   readonly name: string
-  /** Null if the kind is not served. */
+  /** The involved object. Null if its kind is not served. */
   readonly subject: ObjectRef | null
   /** The newest event's message. */
   readonly message: string

@@ -63,7 +63,7 @@ export const forwards = {
   'forwards.choices': method<ForwardChoices>()(z.strictObject({ context: contextId, ref: objectRef })),
   /**
    * Starts a local listener. Rejected in read-only contexts.
-   * @throws AppError `conflict` if a local port is in use, naming the owner if known
+   * @throws AppError `conflict` if a local port is in use, naming what uses it if known
    */
   'forwards.start': method<Forward>()(
     z.strictObject({

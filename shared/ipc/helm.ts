@@ -29,6 +29,7 @@ export interface HelmRevision extends HelmDetails {
   readonly isLoaded: boolean
   /** Why the details could not be read. */
   readonly error: AppErrorBody | null
+  /** The problem to report for a failed or stuck release. */
   readonly failure: Failure | null
   /** Why `helm upgrade` would fail from this revision and how to fix it. Empty if not blocked. */
   readonly upgradeBlocker: string
@@ -42,7 +43,7 @@ export interface HelmRevisions {
   readonly isStale: boolean
 }
 
-/** Each text matches the output of the `helm get` command of the same name, except for hidden values. */
+/** Each field matches the output of the `helm get` command of the same name, except for hidden values. */
 export interface HelmContent {
   readonly values: string
   /** `helm get values --all` */
@@ -56,6 +57,7 @@ export interface HelmContent {
 export interface HelmChange {
   /** For example `Deployment web`, or `User-supplied values`. */
   readonly title: string
+  /** `kept`: removed from the manifest, but retained by `helm.sh/resource-policy: keep`. */
   readonly change: 'added' | 'removed' | 'kept' | 'changed'
   readonly rows: readonly DiffRow[]
 }

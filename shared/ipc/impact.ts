@@ -23,14 +23,14 @@ export interface ImpactEffect {
   /** A one-line summary, such as `Would deny 48 existing Deployments`. */
   readonly headline: string
   readonly count: number
-  /** The largest causes first. */
+  /** Sorted by `count`, highest first. */
   readonly causes: readonly ImpactCause[]
   readonly omittedCauses: number
 }
 
 /** The predicted impact of a planned change on the rest of the cluster. */
 export interface Impact {
-  /** `none`: the change is unrelated. `pending`: whether it is related is not known yet. */
+  /** `none`: no impact check applies to the change. `pending`: still determining which checks apply. */
   readonly state: 'none' | 'pending' | 'running' | 'done'
   /** Existing objects evaluated so far, out of `total`. */
   readonly checked: number

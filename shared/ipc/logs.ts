@@ -35,7 +35,7 @@ export interface LogSpan {
 
 export interface PodLogLine {
   readonly type: 'line'
-  /** A unique sequence number across the lines and marks of all sources. */
+  /** A unique sequence number across the lines and notices of all sources. */
   readonly seq: number
   /** `LogSource.id`. */
   readonly source: number
@@ -87,7 +87,6 @@ export interface PodLogFrame {
   readonly droppedCount: number
   /** Approximate memory use of the buffered lines. */
   readonly bytes: number
-  /** Lines in the last second. */
   readonly rate: number
   /** The number of lines received while paused. */
   readonly pausedLines: number
@@ -182,7 +181,7 @@ export const logs = {
   /** Returns a line's full text without escape sequences, up to 1 MB. */
   'logs.line': method<string>()(z.strictObject({ session: z.uuid(), lineNumber: z.number().int().min(0) })),
   /**
-   * Saves the buffered logs without escape sequences. The first line notes any dropped lines, and marks start
+   * Saves the buffered logs without escape sequences. The first line notes any dropped lines. Notices start
    * with `#`. `path` must not exist; null uses the downloads folder. Appends .log unless the name ends in
    * .log, .txt, .jsonl or .ndjson.
    */

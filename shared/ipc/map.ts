@@ -55,7 +55,7 @@ export interface MapNode {
   readonly card?: WorkloadCard
 }
 
-/** Points from the owner or user to the owned or used object. Edges can form cycles. */
+/** Points from an object to one that it owns or uses. Edges can form cycles. */
 export interface MapEdge {
   readonly from: string
   readonly to: string

@@ -1,6 +1,6 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 
-/** Renderer to main. Ids are chosen by the renderer and unique within a connection. */
+/** Renderer to main. IDs are chosen by the renderer and unique within a connection. */
 export type Request =
   | { readonly type: 'call'; readonly id: number; readonly method: string; readonly params: unknown }
   | { readonly type: 'cancel'; readonly id: number }

@@ -13,7 +13,7 @@ const networkQuery = z.strictObject({
   /** `port` is empty, `N` or `N/PROTOCOL`. */
   check: z.strictObject({ from: peer, to: peer, port: z.string().max(20) }).optional(),
   matrix: z.boolean().optional(),
-  /** Requests the workload matrix between two namespaces. An empty namespace means external addresses. */
+  /** Expands one cell of the namespace matrix into workloads. An empty namespace means external addresses. */
   cell: z.strictObject({ from: peer, to: peer }).optional(),
   /** Requests the peers of this workload or policy. */
   peersOf: peer.optional(),

@@ -19,7 +19,7 @@ export interface Revision {
   readonly managers: readonly string[]
   /** Only status and server-set fields changed, judging by the generation. */
   readonly isStatusOnly: boolean
-  /** The generation increased but the content reverted again, so writers are undoing each other. */
+  /** The content keeps returning to an earlier state, because clients are undoing each other's changes. */
   readonly isFlapping?: boolean
 }
 

@@ -20,7 +20,6 @@ export const operation = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('uncordon') }),
   z.strictObject({
     type: z.literal('drain'),
-    /** In seconds; -1 uses each pod's grace period. */
     grace: z.int().min(-1).max(86_400),
     /** Seconds to wait before reporting the remaining pods; 0 waits indefinitely. */
     timeout: z.int().min(0).max(86_400),
@@ -103,7 +102,6 @@ export const operation = z.discriminatedUnion('type', [
   z.strictObject({
     type: z.literal('delete'),
     propagation: propagation.nullable(),
-    /** In seconds; -1 uses each object's grace period and 0 forces deletion. */
     grace: z.int().min(-1).max(86_400),
     /** Fails if the object was recreated (`uid`) or modified (`version`) since it was shown. */
     preconditions: z.enum(['none', 'uid', 'version']),
@@ -142,7 +140,7 @@ export interface DeletionPreview {
   readonly isComplete: boolean
 }
 
-/** One value of a ConfigMap or Secret. */
+/** Describes one key of a ConfigMap or Secret, without its value. */
 export interface KeyValue {
   readonly key: string
   readonly bytes: number

@@ -113,7 +113,7 @@ export interface ControlPlane {
     readonly items: readonly ClusterCertificate[]
     /** Names of objects whose bundle has no readable certificate. */
     readonly undecodable: readonly string[]
-    /** Why the connection's certificates are unavailable; empty if they are known. */
+    /** Why the connection's certificates are unavailable (`plain`: HTTP without TLS); empty if they are known. */
     readonly connection: '' | 'plain' | 'notVerified' | 'notYetSeen'
   }
 }

@@ -6,7 +6,7 @@ export function affectsNamespace({ namespaces }: ClusterProblem, namespace: stri
   return namespaces?.includes(namespace) ?? true
 }
 
-/** The problems that an object is part of. */
+/** The problems that affect the object or have it in their chain of causes. */
 export function findProblemsForObject(
   report: ClusterProblems | null,
   { kind, namespace, name }: Omit<LinkedObject, 'ref'>,

@@ -12,7 +12,7 @@ const editorSchema = z.strictObject({
 })
 export type EditorSettings = import('zod').infer<typeof editorSchema>
 
-/** The routes of open tabs, by context ID. */
+/** Open tabs by context ID. `addresses` are their routes, and `active` and `preview` are indices. */
 const tabsSchema = z.record(
   z.string(),
   z.strictObject({ addresses: z.array(z.string()), active: z.int(), preview: z.int().optional() }),
@@ -133,7 +133,7 @@ export type Settings = import('zod').infer<typeof settingsSchema>
 
 export const maxUsedNamespaces = 20
 
-/** `drafts` are unapplied edits. `history` is the write history used for undo. */
+/** `pasted` holds pasted kubeconfigs, `drafts` unapplied edits, and `history` the writes that can be undone. */
 const storageCategory = z.enum(['settings', 'log', 'pasted', 'drafts', 'history'])
 export type StorageCategory = import('zod').infer<typeof storageCategory>
 

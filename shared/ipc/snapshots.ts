@@ -50,7 +50,7 @@ export interface Snapshot {
   readonly problemCount: number
   /** Notes about skipped files, e.g. `1,204 log files were skipped.` */
   readonly notes?: readonly string[]
-  /** The notes that can change a verdict, which the CLI prints. */
+  /** The notes that can affect an admission verdict. The CLI prints them. */
   readonly warnings?: readonly string[]
 }
 

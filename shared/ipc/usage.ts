@@ -142,12 +142,12 @@ export interface PrometheusService {
 
 export type PrometheusState =
   | { readonly state: 'searching' }
-  /** Services are not queried in a read-only context. */
   | {
       readonly state: 'found'
       readonly services: readonly PrometheusService[]
       /** The ID of the service that the user approved for queries, or null. */
       readonly approvedId: string | null
+      /** Whether the context is read-only, in which case no service is queried. */
       readonly isReadOnly: boolean
     }
   | { readonly state: 'none' }

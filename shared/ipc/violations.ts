@@ -25,7 +25,7 @@ export interface ViolationGroup {
   readonly time: number
 }
 
-/** A Gatekeeper constraint that has more violations than are listed. */
+/** A Gatekeeper constraint whose status lists only some violations, because Gatekeeper caps the list. */
 export interface ViolationCap {
   readonly policy: string
   readonly binding: string

@@ -23,7 +23,7 @@ export type WriteMethod = z.infer<typeof writeMethod>
 
 /** Write options, saved with the draft because they determine if its text is a patch or an object. */
 const draftChoices = z.strictObject({
-  name: z.enum(['apply', 'create', 'replace', 'json', 'merge', 'strategic']),
+  name: z.enum(['apply', 'create', 'replace', 'json', 'merge', 'strategic']), // The method or patch type.
   fieldValidation: z.enum(['Strict', 'Warn', 'Ignore']),
   /** The default for namespaced objects that specify none. If empty, uses the context's namespace. */
   namespace: z.string().max(253),
@@ -188,7 +188,7 @@ export interface DraftSummary {
   readonly kind: string
   readonly title: string
   readonly changedAt: number
-  /** `sent`: the app exited before the response arrived. See `outcome`. */
+  /** `sent`: the app exited before the response arrived. `outcome` describes the result. */
   readonly state: 'open' | 'sent'
   readonly outcome?: string
   /** False if the draft contains Secret values, which are kept only in memory. */
@@ -225,7 +225,7 @@ export interface Rebase {
 
 export interface WriteHistoryEntry {
   readonly id: string
-  readonly at: number
+  readonly at: number // Milliseconds since the epoch.
   readonly context: ContextId
   readonly contextName: string
   readonly ref: ObjectRef | null
@@ -239,7 +239,7 @@ export interface WriteHistoryEntry {
   /** The first 200 changed fields. Never includes Secret values. */
   readonly fields: readonly string[]
   readonly canUndo: boolean
-  readonly noUndo?: string
+  readonly noUndo?: string // The reason why the write cannot be undone.
 }
 
 const id = z.uuid()

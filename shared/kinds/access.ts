@@ -4,7 +4,7 @@ import { kinds, kindsIn, namespaceOf, type Reference, referenceByName } from './
 const group = 'rbac.authorization.k8s.io'
 export const roleBindingKinds = kindsIn(group, 'RoleBinding', 'ClusterRoleBinding')
 
-/** The role that a binding grants, and the ServiceAccounts that receive it. */
+/** The role that a binding grants, and the ServiceAccounts that receive it. All are optional references. */
 export function bindingReferences(binding: KubeObject): readonly Reference[] {
   const kind = textAt(binding, 'roleRef', 'kind')
   return [

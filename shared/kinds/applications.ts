@@ -20,12 +20,12 @@ const applicationLabels = [
   'k8s-app',
 ]
 
-/** The ID of an application's group on the map. */
+/** The ID of an application's group on the resource map. */
 export function applicationGroupId({ source, namespace, name }: Application): string {
   return `${source}|${namespace}|${name}`
 }
 
-/** Uses only the object's own metadata. On the map, an owned object inherits from its owner. */
+/** Uses only the object's own metadata. The resource map assigns owned objects to their owner's group. */
 export function detectApplication(object: KubeObject): Application | null {
   const { name, labels, annotations } = object.metadata
   const namespace = namespaceOf(object)
@@ -70,7 +70,7 @@ export function getArgoAppName(object: KubeObject): string {
     : textAt(object, 'metadata', 'labels', 'argocd.argoproj.io/instance')
 }
 
-/** The resources of an Application that deploys to its own cluster. Argo CD reports missing ones itself. */
+/** The resources of an in-cluster Application. They are optional because Argo CD reports missing ones. */
 export function argoReferences(application: KubeObject): readonly Reference[] {
   const destination = at(application, 'spec', 'destination')
   const isLocal =

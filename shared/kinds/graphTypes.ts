@@ -11,7 +11,7 @@ export type EdgeType =
   | 'uses'
   | 'blockedBy'
 
-/** An object that a view can name and link to. */
+/** An object that the UI displays, with a link if it has a `ref`. */
 export interface LinkedObject {
   readonly kind: string
   readonly namespace: string
@@ -41,7 +41,7 @@ export interface Cause {
   readonly id: string
   /** The type of cause, such as `image`, `missing` or `policy`. Stable across releases. */
   readonly code: string
-  /** `progressing` may still resolve without help. */
+  /** `progressing` means that the failure may still resolve on its own. */
   readonly state: 'degraded' | 'progressing' | 'unknown'
   /** One line that names the cause, such as `Secret db-password not found`. */
   readonly title: string
@@ -53,7 +53,7 @@ export interface Cause {
   readonly since: number
 }
 
-/** What a problem does to the cluster. Problems are ranked in this order. */
+/** How a failure affects the cluster, from most to least severe. */
 export type Effect = 'blocked' | 'bypassed' | 'failing' | 'stuck'
 
 export interface Evidence {

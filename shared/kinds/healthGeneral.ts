@@ -26,8 +26,8 @@ interface Signal {
 }
 
 /**
- * `absent` (not ready) ranks below `paused` and `activity`, so an unready object that is paused or
- * progressing is not reported as degraded.
+ * `absent` (not ready) ranks below `paused` and `activity` (in progress), so an unready object that is
+ * paused or progressing is not reported as degraded.
  */
 const priorities: Readonly<Record<KeywordClass, number>> = {
   failure: 6,
@@ -91,10 +91,7 @@ function pickTopSignal(signals: readonly (Signal | null)[]): Signal | null {
   return best
 }
 
-/**
- * Whether the status exists but is still empty. A missing status does not count, because many kinds never
- * have one.
- */
+/** Whether the status exists but is empty. A missing status does not count: many kinds never have one. */
 function isStatusEmpty(object: unknown): boolean {
   const conditions = at(object, 'status', 'conditions')
   if (conditions !== undefined) return listOf(conditions).length === 0

@@ -1,11 +1,11 @@
 /** Classifies phases, reasons and condition types by keyword, independent of kind or group. */
 
-/** `absent` is a negated healthy keyword, as in `NotReady`. It ranks below `failure`. */
+/** `absent` means not ready or not there, as in `NotReady` or `Missing`. It is milder than `failure`. */
 export type KeywordClass = 'failure' | 'paused' | 'activity' | 'absent' | 'good' | 'unknown'
 
 /**
- * What a condition type means when its status is True. A `summary` condition describes the whole
- * object, and a `positive` one describes a part of it.
+ * What a condition type means when its status is True: the whole object is healthy (`summary`), a part is
+ * healthy (`positive`), something failed (`negative`), or work is in progress (`activity`).
  */
 export type Polarity = 'summary' | 'positive' | 'negative' | 'unready' | 'activity' | 'paused'
 

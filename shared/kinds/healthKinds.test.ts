@@ -17,6 +17,7 @@ const conditions = (...texts: readonly string[]) => ({
   }),
 })
 
+/** Formats the health as `<state> <label>`. The state `null` means that the object has no health state. */
 function describeHealth(type: string, status: unknown, fields: object = {}): string {
   const health = healthOf(object(type, { status, ...fields }))
   return `${health.state} ${healthLabel(health)}`.trim()

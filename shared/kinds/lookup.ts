@@ -9,7 +9,7 @@ import {
 } from '#shared/kube/index.ts'
 import type { EdgeType } from './graphTypes.ts'
 
-/** A kind in whichever version the server prefers. */
+/** Identifies a kind without a version. Lookups use the server's preferred version. */
 export interface KindName {
   readonly group: string
   readonly kind: string
@@ -54,7 +54,7 @@ export interface Reference {
   /** Empty if there is a selector. */
   readonly name: string
   readonly selector: LabelSelector | null
-  /** The referring object works without the target. */
+  /** True if the referring object works without the target. */
   readonly isOptional: boolean
 }
 

@@ -14,7 +14,7 @@ const ingressClass = { group: 'networking.k8s.io', kind: 'IngressClass' }
 export const gatewayRouteKinds = kindsIn(gatewayGroup, 'HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute')
 export const routeKinds = [{ group: 'networking.k8s.io', kind: 'Ingress' }, ...gatewayRouteKinds]
 
-/** Headless and operator-owned Services often select no Pods on purpose, e.g. for absent replicas. */
+/** Pods are optional for headless and operator-owned Services, which often select none on purpose. */
 export function serviceReferences(service: KubeObject): readonly Reference[] {
   if (textAt(service, 'spec', 'type') === 'ExternalName') return []
   const isOptional =

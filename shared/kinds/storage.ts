@@ -9,7 +9,7 @@ export function claimReferences(claim: KubeObject): readonly Reference[] {
     : referenceByName('bound to', kinds.volume, '', volume)
 }
 
-/** A statically provisioned volume can name a class that does not exist. */
+/** A volume's StorageClass. Optional, because a statically provisioned volume can name a missing class. */
 export function volumeReferences(volume: KubeObject): readonly Reference[] {
   return referenceByName(
     'uses class',

@@ -31,7 +31,7 @@ export function numberOf(value: unknown): number | null {
   return typeof value === 'number' && Number.isFinite(value) ? value : null
 }
 
-/** Looks up a key that comes from a URL, a file or a cluster. */
+/** Returns an own property. Use it for untrusted keys, which could name an inherited property. */
 export function ownValue<Value>(
   record: Readonly<Record<string, Value>> | null | undefined,
   key: string,

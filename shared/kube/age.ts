@@ -54,7 +54,6 @@ export function parseAge(text: string): number | null {
 /** An age embedded in text: `3 (5m ago)` has the prefix `3 (` and the suffix ` ago)`. */
 export interface AgeInText {
   readonly prefix: string
-  /** Milliseconds. */
   readonly age: number
   readonly suffix: string
 }

@@ -28,9 +28,9 @@ export function getListError(list: ObjectListState): AppErrorBody | null {
 export interface SourceNote {
   readonly kind: string
   readonly state: 'loading' | 'live' | 'stale' | 'unreadable' | 'notServed'
-  /** Present with `stale`: milliseconds since the epoch. */
+  /** Present with `stale`: when the list was last current, in milliseconds since the epoch. */
   readonly since?: number
-  /** Present with `unreadable`: verb, resource and scope. */
+  /** Present with `unreadable`. Its message names the verb, resource and scope. */
   readonly error?: AppErrorBody
 }
 
@@ -48,13 +48,13 @@ export function toSourceNote(kind: string, list: ObjectListState): SourceNote {
     : { kind, state: list.state }
 }
 
-/** Like `toSourceNote`, but every partial list counts as unreadable. */
+/** Like `toSourceLoadState`, but every partial list counts as unreadable. */
 export function toStrictSourceNote(kind: string, list: ObjectListState): SourceNote {
   const error = getListError(list)
   return error === null ? toSourceNote(kind, list) : { kind, state: 'unreadable', error }
 }
 
-/** Returns a message for each source that is stale, unreadable or still loading. */
+/** Returns a message for each source that is not live, without duplicates. */
 export function getSourceWarnings(notes: readonly SourceNote[]): readonly string[] {
   const incomplete = notes.filter(({ state }) => state !== 'live')
   return [

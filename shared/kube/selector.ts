@@ -49,7 +49,7 @@ export function matchesLabels(selector: LabelSelector, labels: Labels | undefine
   return selector.every(requirement => matchesRequirement(requirement, labels))
 }
 
-/** Converts the selector of an object. As in LabelSelectorAsSelector, one invalid requirement invalidates it. */
+/** Converts a `metav1.LabelSelector`. Like LabelSelectorAsSelector, fails if any requirement is invalid. */
 export function toLabelSelector(object: LabelSelectorObject): ParsedSelector<LabelSelector> {
   return tryParse(() => [
     ...Object.entries(object.matchLabels ?? {}).map(([key, value]) => createRequirement(key, 'In', [value])),

@@ -13,7 +13,7 @@ const emptyFilter: LogFilter = {
   levels: [],
   fields: [],
   hidden: [],
-  around: 0,
+  around: 0, // Context lines around each match.
 }
 const matches = (filter: Partial<LogFilter>, line: string) => {
   const { matchesText, matchesFields } = compileFilter({ ...emptyFilter, ...filter })

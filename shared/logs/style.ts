@@ -1,7 +1,7 @@
 import type { LogSpan } from '#shared/ipc/index.ts'
 import { nearestColor, nearestOf256 } from './palette.ts'
 
-/** The current SGR text attributes. A null color means the default. */
+/** The current SGR text attributes. Colors are ANSI palette indexes, and null means the default. */
 export interface Style {
   readonly color: number | null
   readonly background: number | null

@@ -12,7 +12,7 @@ export class BlockEntries {
     this.#column = column
   }
 
-  /** Requires at least one entry to be kept. */
+  /** Records the edits that update, remove and add entries. At least one entry must be kept. */
   write(entries: readonly EditableEntry[], prepended: readonly Addition[]): void {
     const { lines } = this.#editor
     const firstKept = entries.find(entry => entry.isKept)

@@ -133,6 +133,7 @@ export class EditBuilder implements EditCollector {
     after: readonly unknown[],
     shape: Shape,
   ): void {
+    // In a pair, `from` and `to` are the old and new list indices, not text offsets.
     const pairs = pairListItems(diff, before, after)
     const order = pairs.flatMap(({ from, to }) => (from === null || to === null ? [] : [from]))
     if (order.length === 0) {

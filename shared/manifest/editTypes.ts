@@ -28,11 +28,11 @@ export interface Addition {
   readonly value: unknown
 }
 
-/** `change` emits the edits for the entry's value. */
+/** `emitEdits` records the edits to the entry's value. */
 export type EditableEntry = SourceEntry & { readonly change: () => void }
 
 export interface ReorderedItem {
-  /** The old index; null for an added item. */
+  /** Null for an added item. */
   readonly from: number | null
   readonly value: unknown
   readonly change: () => void

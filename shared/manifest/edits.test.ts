@@ -13,6 +13,7 @@ function edit(text: string, change: (value: never) => unknown): string {
   return applyEdits(text, computeEdits(text, 0, replaced === undefined ? value : replaced))
 }
 
+/** Returns a function that sets a dotted path, or deletes it if `newValue` is undefined. */
 const set =
   (path: string, newValue: unknown) =>
   (value: never): void => {

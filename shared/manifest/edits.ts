@@ -7,8 +7,8 @@ import { type ParsedText, parseTextCached } from './parse.ts'
 import type { TextEdit } from './problems.ts'
 
 /**
- * Returns the edits, last first, that change a document's value to `after`. Unchanged lines keep their
- * comments, order, anchors and formatting. `shape` determines how list items pair.
+ * Returns the edits, last first, that change a document's value to `newValue`. Unchanged lines keep their
+ * comments, order, anchors and formatting. `schema` determines how list items are matched.
  * @throws AppError `invalid` if the document is invalid or the change cannot be made in place
  */
 export function computeEdits(

@@ -5,7 +5,7 @@ import { isList } from './lists.ts'
 const templateFields = ['spec', 'template', 'jobTemplate', 'volumeClaimTemplates']
 
 /**
- * Replaces null labels and annotations with "", as the API server stores them. Does not modify its input.
+ * Replaces null label and annotation values with "", as the API server stores them. Does not modify its input.
  * Inside the spec of a custom resource, null may mean something else and is kept.
  */
 export function fillEmptyLabels(value: unknown, isInBuiltIn = true): unknown {

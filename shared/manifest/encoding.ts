@@ -1,6 +1,6 @@
 export interface FileEncoding {
   readonly charset: 'utf-8' | 'utf-16le' | 'utf-16be'
-  readonly hasMark: boolean // Whether the file starts with a byte order mark (BOM).
+  readonly hasMark: boolean 
 }
 
 export const plainUtf8: FileEncoding = { charset: 'utf-8', hasMark: false }

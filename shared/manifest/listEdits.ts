@@ -50,8 +50,8 @@ function pairSimilarItems(
 }
 
 /**
- * Mappings are similar if they have the same keys or half their fields are equal. Other values are similar if
- * both are lists or both are scalars.
+ * Mappings are similar if they have the same keys or at least half their fields are equal. Other values are
+ * similar if both are lists or both are scalars.
  */
 function isSimilar(before: unknown, after: unknown): boolean {
   if (!isMapping(before) || !isMapping(after))

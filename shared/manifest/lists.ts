@@ -22,7 +22,7 @@ export function expandLists(
   )
 }
 
-/** kubectl treats anything with `items` as a List, which drops a custom resource that has such a field. */
+/** Stricter than kubectl, which treats any object with `items` as a List, even a custom resource. */
 export function isList({ kind, items }: Readonly<Record<string, unknown>>): boolean {
   if (typeof kind !== 'string') return false
   if (kind.endsWith('List')) return items === null || Array.isArray(items)

@@ -10,8 +10,8 @@ export interface FieldStates {
 }
 
 /**
- * Determines which entries to keep. Merge keys are kept only if `after` has every merged field, either
- * unchanged or overridable by a later entry. Otherwise their fields are inlined.
+ * Determines which entries of a YAML map to keep. Merge keys (`<<`) are kept only if `newFields` has every
+ * merged field, either unchanged or overridable by a later entry. Otherwise their fields are inlined.
  * @param anchorValues the values of anchors after the change
  */
 export function getFieldStates(
@@ -67,7 +67,7 @@ export interface Additions<Key> {
   readonly following: ReadonlyMap<Key, readonly Addition[]>
 }
 
-/** Positions each new field after its predecessor in `after`, or last if a merge key is kept. */
+/** Positions each new field after its predecessor in `newFields`, or last if a merge key is kept. */
 export function getMapAdditions(
   node: MapNode,
   after: Fields,

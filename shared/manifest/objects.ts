@@ -9,7 +9,7 @@ export type InputError = Pick<ManifestProblem, 'message' | 'line' | 'column'>
 
 export interface LocatedObject {
   readonly object: Readonly<Record<string, unknown>>
-  readonly document: number
+  readonly document: number // The index of the YAML document.
   /** Empty, or the path to a List item. */
   readonly path: readonly (string | number)[]
   readonly line: number
@@ -22,7 +22,7 @@ function firstError(problems: readonly ManifestProblem[]): ({ readonly ok: false
   return error && { ok: false, message: error.message, line: error.line, column: error.column }
 }
 
-/** The mappings of a text with Lists expanded, or its first error. The caller validates their fields. */
+/** Parses a manifest and expands Lists, or returns the first error. The caller validates the fields. */
 export function readObjects(text: string): ReadResult<{
   readonly objects: readonly LocatedObject[]
   /** The value of each document, with Lists intact. */

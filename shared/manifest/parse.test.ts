@@ -52,6 +52,7 @@ it.each([
   )
 })
 
+/** Reads 64-bit integers that a JavaScript number cannot represent exactly as bigints. */
 function reviveBigInt(_key: string, value: unknown, context?: { readonly source?: string }): unknown {
   const source = context?.source ?? ''
   return typeof value === 'number' &&

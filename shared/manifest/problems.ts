@@ -49,7 +49,7 @@ export class ProblemList {
     fix?: ManifestProblem['fix'],
   ): void {
     if (this.isFull && severity !== 'error') return
-    if (this.#problems.length >= maxProblems * 2) return
+    if (this.#problems.length >= maxProblems * 2) return // Errors have a higher limit than warnings.
     const location = { from, to, ...this.#lines.at(from), document: this.document }
     const truncated = message.length > maxMessageLength ? `${message.slice(0, maxMessageLength)}…` : message
     this.#problems.push({ severity, message: truncated, ...location, ...(fix === undefined ? {} : { fix }) })

@@ -35,7 +35,7 @@ function* generateCandidates(
   context: ScalarContext,
 ): Generator<string | null> {
   const isBlock = node.style === 'literal' || node.style === 'folded'
-  // Block scalars with trailing blank lines absorb the following ones, so avoid creating new ones.
+  // A `|+` block would absorb the blank lines after it, so use one only if the original already did.
   const canUseBlock = !after.endsWith('\n\n') || node.text.endsWith('\n\n')
   if (node.style === 'literal' && canUseBlock) yield reformatLiteral(source, after, context)
   else if (

@@ -31,7 +31,7 @@ export function resolvePlainScalar(text: string): string | number | bigint | boo
   const firstCode = text.charCodeAt(0)
   const isDigit = firstCode >= 0x30 && firstCode <= 0x39
   if (isDigit || firstCode === 0x2b || firstCode === 0x2d || firstCode === 0x2e) return resolveNumber(text)
-  if (text.length > 5) return text
+  if (text.length > 5) return text // No keyword is longer.
   const keyword = keywords.get(text)
   return keyword === undefined ? text : keyword
 }
@@ -52,7 +52,7 @@ function resolveFloat(digits: string, text: string): string | number {
   return Number.isFinite(value) ? value : text
 }
 
-/** Parses an int64 or uint64. Returns null for anything else. */
+/** Parses an int64 or uint64, or returns null. Adding 0 below turns -0 into 0. */
 function parseInteger(digits: string): number | bigint | null {
   const match = integerPattern.exec(digits.replace(/^0b([-+])/, '$10b'))
   if (match === null) return null

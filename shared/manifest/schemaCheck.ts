@@ -10,7 +10,7 @@ const maxNodes = 1_000_000
 /** Patterns are not checked against longer strings. */
 const maxPatternInputLength = 100_000
 
-/** Validates a document's nodes against a schema. */
+/** Validates a document's nodes against a schema. A partial document may omit required fields. */
 export class SchemaCheck {
   readonly #problems: ProblemList
 

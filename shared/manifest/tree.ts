@@ -70,7 +70,6 @@ export interface TreeDocument {
   readonly to: number
   /** Null for an empty document. */
   readonly root: TreeNode | null
-  /** Whether parsing failed. */
   readonly isBroken: boolean
 }
 

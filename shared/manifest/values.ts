@@ -8,7 +8,7 @@ const depthThreshold = 40
 const aliasRangeLow = 400_000
 const aliasRangeHigh = 4_000_000
 
-/** The share of nodes that kubectl allows to come from aliases. It shrinks as the document grows. */
+/** The fraction of nodes that may come from aliases. It falls from 99% to 10%, as in kubectl (go-yaml). */
 function allowedAliasRatio(count: number): number {
   return 0.99 - (0.89 * Math.max(0, count - aliasRangeLow)) / (aliasRangeHigh - aliasRangeLow)
 }

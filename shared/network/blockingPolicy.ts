@@ -1,4 +1,4 @@
-/** A network policy that definitely blocks a proxy from reaching a Service. */
+/** A network policy that definitely blocks an Ingress or Gateway proxy from reaching a Service. */
 import { at, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { getAllowedPeers } from './checks.ts'
 import type { NetworkModel } from './model.ts'
@@ -10,10 +10,7 @@ import type { NetworkRef } from './refs.ts'
 
 export interface BlockingPolicy {
   readonly direction: Direction
-  /**
-   * The denying policy. If there are several, this is the one with the most rules, because a default-deny
-   * policy is rarely the cause.
-   */
+  /** The denying policy with the most rules, because a default-deny policy is rarely the cause. */
   readonly policy: NetworkRef
   /** The Pods' ports, such as `TCP 8080`. */
   readonly ports: string
@@ -36,6 +33,7 @@ export function findBlockingPolicy(
   const namedPort = listAt(service, 'spec', 'ports').find(entry => at(entry, 'name') === port)
   const portNumber = at(namedPort, 'port') ?? port ?? 0
   const backends = getServiceTargets(model, service, portRange('TCP', portNumber, portNumber) ?? [])
+  // A string is the reason why the Service could not be resolved to Pods.
   if (typeof backends === 'string' || model.policies.some(({ problems }) => problems.length > 0)) return null
   const peers = proxies.length > 0 ? proxies : [{ ref: null, endpoints: model.getExternalEndpoints() }]
   const sources = peers.flatMap(peer => peer.endpoints.map(endpoint => ({ peer, endpoint, ports: [] })))

@@ -52,6 +52,7 @@ it.each([
 
 function randomModel(seed: number): NetworkModel {
   let state = seed
+  // A Park-Miller generator, so that failures are reproducible.
   const randomInt = (limit: number): number => {
     state = (state * 48_271) % 2_147_483_647
     return state % limit

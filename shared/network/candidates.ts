@@ -1,13 +1,10 @@
-/**
- * Skips pairs of peers that are definitely denied, so that the work scales with the number of allowed
- * connections.
- */
+/** Skips peer pairs that are definitely denied, so that work scales with the allowed connections. */
 import type { Endpoint } from './matching.ts'
 import { getOrCreate, type NetworkModel, type Peer } from './model.ts'
 
 /**
- * Returns a function that lists the indexes in `to` that a source might reach, in ascending order. All other
- * targets are denied on every port.
+ * Returns a function that lists the indexes of the `targets` that a source might reach, in ascending order.
+ * All other targets are denied on every port.
  */
 export function createTargetFinder(
   model: NetworkModel,
@@ -15,6 +12,7 @@ export function createTargetFinder(
 ): (source: Peer) => readonly number[] {
   const allIndexes = to.map((_, index) => index)
   const indexByEndpoint = new Map(to.flatMap((peer, index) => peer.endpoints.map(item => [item, index])))
+  // Peers outside the cluster have no `ref`.
   const externalIndexes = allIndexes.filter(index => to[index]?.ref === null)
   const unrestrictedIndexes: number[] = []
   const bySource = new Map<Endpoint, number[]>()
@@ -35,6 +33,7 @@ export function createTargetFinder(
   return ({ ref, endpoints }) => {
     if (ref === null) return allIndexes
     const candidates = endpoints.map(findCandidates)
+    // If most targets are candidates anyway, checking all of them is cheaper than sorting.
     return candidates.some(({ length }) => length > allIndexes.length / 2)
       ? allIndexes
       : sortedUnique(candidates.flat())

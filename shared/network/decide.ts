@@ -24,7 +24,7 @@ export interface Step {
    */
   readonly policies: readonly NetworkPolicy[]
   readonly rule: NetworkRule | null
-  readonly uncertainty: string
+  readonly uncertainty: string // Why this decision may not apply. Empty if it is certain.
 }
 
 export interface Outcome {
@@ -75,7 +75,7 @@ export function evaluatePolicies(
 }
 
 /**
- * Appends a step for each of the policy's rules that may match. Returns the ports that definitely match a
+ * Appends a decision for each of the policy's rules that may match. Returns the ports that definitely match a
  * rule.
  */
 function applyRules(

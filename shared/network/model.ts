@@ -28,7 +28,7 @@ export const policyKinds = [
 const networkKindName =
   /(net|network|egress|ingress|fqdn|securitygroup)policy$|gress\w*firewall$|networkattachmentdefinition|userdefinednetwork/i
 
-/** Whether a kind looks like a plugin's network policy or an additional network. These are not evaluated. */
+/** Whether a kind looks like a CNI plugin's policy or a secondary network. These are not evaluated. */
 export function isUnevaluatedKind({ group, kind }: KindName): boolean {
   return (
     networkKindName.test(kind) &&
@@ -105,6 +105,7 @@ export class NetworkModel {
   readonly #sharedPolicyCache = new Map<string, EndpointPolicies>()
   readonly #endpointIds = new Map<Endpoint, number>()
   readonly #matches = new Map<NetworkRule, Match[]>()
+  /** Keyed by the allowed and the uncertain ports, separated by a space. */
   readonly #outcomes = new Map<string, Outcome>([[`${allPorts} `, allowAll]])
   readonly #combinedOutcomes = new Map<Outcome, Map<Outcome, Outcome>>()
 
@@ -186,10 +187,7 @@ export class NetworkModel {
     return subject.possiblePeers
   }
 
-  /**
-   * Collects the Pods that specific rules match. Returns null if traffic can be allowed without matching a
-   * specific rule.
-   */
+  /** The Pods that rules select. Null if traffic may be allowed by default or by a catch-all rule. */
   #findPossiblePeers(
     direction: Direction,
     { policies, rules }: EndpointPolicies,
@@ -260,7 +258,7 @@ export class NetworkModel {
     )
   }
 
-  /** Returns the policy decisions for the ingress or egress traffic between `subject` and `other`. */
+  /** Returns the policy decisions for the ingress or egress traffic between `endpoint` and `other`. */
   getSteps(direction: Direction, subject: Endpoint, other: Endpoint): readonly Step[] {
     return getPossibleSteps(
       this.#getAppliedPolicies(direction, subject, other),

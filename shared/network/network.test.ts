@@ -227,6 +227,7 @@ it('counts connections by namespace and lists added and removed connections', ()
     policy('b/p', { ingress: [{ from: [{ namespaceSelector: {} }], ports: [{ port: 80 }] }] }),
   ])
   const { namespaces, cells } = buildNamespaceMatrix(after)
+  // The empty name represents addresses outside the cluster.
   expect(namespaces).toEqual(['a', 'b', ''])
   expect([cells[0]?.[1], cells[1]?.[0], cells[2]?.[1]]).toMatchObject([{ some: 1 }, { all: 1 }, { none: 1 }])
   const changes = [...diffConnections(createModel([isolateDb]), after)]

@@ -48,7 +48,7 @@ export interface NetworkPolicy {
   readonly ref: NetworkRef
   readonly tier: Tier
   readonly priority: number
-  readonly subject: PeerSelector
+  readonly subject: PeerSelector // The Pods that the policy applies to.
   /** Null if the policy does not apply to that direction. */
   readonly rules: Readonly<Record<Direction, readonly NetworkRule[] | null>>
   /** Validation errors, each prefixed with its field. */

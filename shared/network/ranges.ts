@@ -14,7 +14,7 @@ function combine(a: Ranges, b: Ranges, keep: (inA: boolean, inB: boolean) => boo
   }
 }
 
-/** A shortcut for the common case of an address block far from a workload's addresses. */
+/** Whether all of `a` is below `b`. Lets `overlaps` skip the intersection in the common case. */
 const endsBefore = (a: Ranges, b: Ranges): boolean => (a.at(-1) ?? 0n) <= (b[0] ?? 0n)
 
 export const union = (a: Ranges, b: Ranges): Ranges => combine(a, b, (x, y) => x || y)

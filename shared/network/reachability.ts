@@ -1,4 +1,4 @@
-/** Answers "can A reach B on this port?", with the deciding rules. */
+/** Checks whether a source can reach a destination port, and reports the rules that allow or deny it. */
 import {
   at,
   type KubeObject,
@@ -19,7 +19,7 @@ import { covers, intersect, overlaps, type Ranges, subtract, unionAll } from './
 import { type NetworkRef, refId, refOf } from './refs.ts'
 import { findTopOwner } from './workloads.ts'
 
-/** An endpoint and the ports being queried. */
+/** The source or destination endpoint of a query, and the queried ports. */
 export interface Target {
   readonly peer: Peer
   readonly endpoint: Endpoint
@@ -38,7 +38,7 @@ export interface Decision {
   readonly policies: readonly NetworkRef[]
   readonly field: string
   readonly ruleName: string
-  /** Why the decision is uncertain, such as a malformed rule, or empty. Named `doubt` in the CLI's JSON. */
+  /** Why the decision is uncertain, such as a malformed rule, or empty. The CLI's JSON uses this key. */
   readonly doubt: string
 }
 

@@ -1,6 +1,4 @@
-/**
- * Parses and prints quantities such as `1.5Gi` and `100m`, like `k8s.io/apimachinery/pkg/api/resource`.
- */
+/** Parses and prints quantities such as `1.5Gi` and `100m`, like `k8s.io/apimachinery/pkg/api/resource`. */
 
 export type QuantityFormat = 'decimalExponent' | 'binarySI' | 'decimalSI'
 
@@ -62,6 +60,7 @@ const maxInt64 = 2n ** 63n - 1n
 /** Arbitrary-precision values are rounded up to nano units. */
 const nanoExponent = -9
 
+/** Returns Go's error message if the text is invalid. */
 export function parseExactQuantity(text: string): Quantity | string {
   const match = text === '' ? null : quantityPattern.exec(text)
   if (match === null) return `quantities must match the regular expression '${documentedPattern}'`
@@ -184,7 +183,7 @@ export function asFloat({ unscaled, exponent }: Quantity): number {
   return base * (exponent < -323 ? 0 : exponent > 308 ? Number.POSITIVE_INFINITY : Number(`1e${exponent}`))
 }
 
-/** The sum has the format of `a`, unless `a` is zero. */
+/** The sum has the format of `a`, unless `a` is zero. A string result is an error message. */
 export function addQuantities(a: Quantity, b: Quantity): Quantity | string {
   const format = a.unscaled === 0n ? b.format : a.format
   if (!a.isBig && !b.isBig) {

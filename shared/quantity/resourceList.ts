@@ -88,12 +88,12 @@ export function resourceListsEqual(a: ResourceList, b: ResourceList): boolean {
 export function milliValue({ unscaled, exponent }: Quantity): number {
   const shift = exponent + 3
   if (shift >= 0) return Number(unscaled) * 10 ** shift
-  const divisor = 10n ** BigInt(Math.min(-shift, 400))
+  const divisor = 10n ** BigInt(Math.min(-shift, 400)) // The cap bounds the cost of extreme exponents.
   const remainder = unscaled % divisor
   return Number(unscaled / divisor + (remainder > 0n ? 1n : remainder < 0n ? -1n : 0n))
 }
 
-/** Rounds away from zero to a whole number, as is done for storage. */
+/** Rounds away from zero to a whole number, as Kubernetes does for storage sizes. */
 export function roundUpToInteger(quantity: Quantity): Quantity {
   if (quantity.exponent >= 0) return quantity
   const divisor = 10n ** BigInt(Math.min(-quantity.exponent, 400))

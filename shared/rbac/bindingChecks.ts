@@ -25,7 +25,7 @@ export function findBindingProblems(
     isDefault: false,
   }))
   for (const { ref, role, rules, subjects, isDefault } of model.bindings) {
-    // By default, anonymous users get only system:public-info-viewer, so other grants are not defaults.
+    // The only role that Kubernetes grants to anonymous users by default is system:public-info-viewer.
     const add = (check: BindingProblem['check'], message: string): number =>
       problems.push({
         check,

@@ -52,7 +52,7 @@ function splitPermissions(rules: Rules): Rules {
 
 /**
  * Finds the permissions that bindings grant beyond those a user has in `model`. Many bindings share a role,
- * so each pair of roles is compared only once. Throws `TooManyPermissions` past the limit.
+ * so each pair of roles is compared only once. Throws if a role exceeds `maxPermissions`.
  */
 export function createPermissionDiffer(
   model: AccessModel,

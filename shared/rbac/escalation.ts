@@ -45,7 +45,7 @@ const wildcardRequest = accessRequest('*', '*.*')
 const sortDefaultsLast = (bindings: readonly Binding[]): readonly Binding[] =>
   bindings.toSorted((a, b) => Number(a.isDefault) - Number(b.isDefault))
 
-/** @param minor the Kubernetes version, or null if it is unknown */
+/** @param minor the Kubernetes minor version, or null if it is unknown */
 export function findEscalationPaths(
   model: AccessModel,
   usages: ServiceAccountUsages,
@@ -107,7 +107,7 @@ function indexByServiceAccount(
   const byAccount = Map.groupBy(usages ?? [], usage => `${usage.namespace}/${usage.serviceAccount}`)
   return ({ namespace, name }) =>
     usages === null
-      ? [{ namespace, name: '', serviceAccount: name }]
+      ? [{ namespace, name: '', serviceAccount: name }] // A placeholder, because the list is unreadable.
       : (byAccount.get(`${namespace}/${name}`) ?? [])
 }
 

@@ -1,7 +1,4 @@
-/**
- * A subject that has a permission that could be used for privilege escalation. Only these subjects are
- * searched.
- */
+/** A subject with a permission that may allow privilege escalation. Only these subjects are searched. */
 
 import { type EscalationContext, type EscalationRule, escalationRules } from './escalationRules.ts'
 import type { AccessModel, Binding } from './model.ts'
@@ -14,6 +11,7 @@ export interface Escalator {
   readonly identity: Subject
   /** The escalation rules for which the subject has at least one permission. */
   readonly rules: readonly EscalationRule[]
+  /** The namespaces of the bindings that grant `impersonate`. An empty string means cluster-wide. */
   readonly impersonationScopes: readonly string[]
 }
 

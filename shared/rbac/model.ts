@@ -45,6 +45,7 @@ export interface Binding {
   readonly isDefault: boolean
 }
 
+/** A rule, with the binding and role that grant it. */
 export interface Grant extends BoundRule {
   readonly binding: RbacRef
   readonly role: RbacRef
@@ -75,7 +76,6 @@ export function allows({ rule }: BoundRule, request: AccessRequest): boolean {
   return hasVerb && ruleAllows(rule, toAuthorizationRequest(anyUser, request))
 }
 
-/** Whether a binding has any effect on requests in a namespace. */
 const appliesIn = ({ ref }: Binding, { namespace, path }: AccessRequest): boolean =>
   ref.kind === 'ClusterRoleBinding' || (path === '' && ref.namespace === namespace)
 

@@ -8,8 +8,8 @@ import type { AccessRequest, RbacSubject } from './subjects.ts'
 import { breakDownRule } from './userRules.ts'
 
 /**
- * A rule and the namespace where it applies (empty for cluster-wide). `grant` is null if the granting binding
- * is unknown.
+ * A rule and the namespace where it applies (empty for cluster-wide). `grant` identifies the binding and role
+ * that the rule comes from, or is null if they are unknown.
  */
 export interface ScopedRule {
   readonly namespace: string
@@ -118,7 +118,7 @@ export function findNearestGrants(
   })
 }
 
-/** The smallest role and binding that allow one request. */
+/** Returns the least-privilege role and binding that allow one request. */
 export function createMinimalGrant(subject: RbacSubject, request: AccessRequest): readonly KubeObject[] {
   const { verb, group, resource, subresource, namespace, name, path } = request
   const kind = namespace === '' || path !== '' ? 'ClusterRole' : 'Role'

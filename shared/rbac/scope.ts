@@ -1,7 +1,7 @@
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import type { AccessRequest } from './subjects.ts'
 
-/** Cluster-scoped resources that RBAC knows but discovery does not list. */
+/** Cluster-scoped resources that are valid in RBAC rules but are not listed in discovery. */
 export const virtualResources = ['users', 'groups', 'uids', 'userextras', 'signers']
 
 export const apiVerbs = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection']

@@ -12,7 +12,7 @@ export interface RbacSubject {
   readonly namespace: string
 }
 
-/** A request for a non-resource URL if `path` is set. An empty namespace is the cluster scope. */
+/** A request for a resource, or for a non-resource URL if `path` is set. An empty namespace is cluster-wide. */
 export interface AccessRequest {
   readonly verb: string
   readonly group: string
@@ -41,7 +41,7 @@ export function toAuthorizationRequest(
 
 export const groupSubject = (name: string): RbacSubject => ({ kind: 'Group', name, namespace: '' })
 
-/** A user name of the form `system:serviceaccount:NAMESPACE:NAME` is that ServiceAccount. */
+/** Returns a ServiceAccount subject for `system:serviceaccount:NAMESPACE:NAME`, and a User otherwise. */
 export function userSubject(username: string): RbacSubject {
   const serviceAccount = parseServiceAccountUsername(username)
   return serviceAccount === null
@@ -84,7 +84,7 @@ export function rbacLabel({ kind, namespace, name }: Record<keyof RbacSubject, s
   return `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
 }
 
-/** `RESOURCE[.GROUP][/SUBRESOURCE]` or a URL. `resource` may include the subresource. */
+/** Returns `RESOURCE[.GROUP][/SUBRESOURCE]` or a URL. `resource` may include the subresource. */
 export function resourceText(
   request: Pick<AccessRequest, 'group' | 'resource'> & Partial<AccessRequest>,
 ): string {
@@ -95,7 +95,7 @@ export function resourceText(
   )
 }
 
-/** Such as `get secrets "db" in namespace shop`. */
+/** Formats a request, such as `get secrets "db" in namespace shop`. */
 export function requestText(request: Omit<AccessRequest, 'subresource'> & Partial<AccessRequest>): string {
   const { verb, name, namespace } = request
   return [verb, resourceText(request), name && `"${name}"`, namespace && `in namespace ${namespace}`]

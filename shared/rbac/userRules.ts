@@ -88,7 +88,7 @@ export const authorizeRequest = (
 ): AuthorizationResult | undefined => source.authorize(request) ?? decideByRbac(source, request).result
 
 /**
- * Lists the permissions in `granted` that the user's rules (`owned`) do not cover, in the API server's
+ * Lists the permissions in `granted` that the user's rules (`held`) do not cover, in the API server's
  * format. Source: k8s.io/component-helpers/auth/rbac/validation.
  */
 export function findUncoveredRules(

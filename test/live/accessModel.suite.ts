@@ -24,6 +24,7 @@ import { sharedCluster } from './sharedCluster.ts'
 
 const seed = Number(process.env.ACCESS_SEED ?? 21)
 const totalRequests = Number(process.env.ACCESS_COUNT ?? (isSoak ? 500 : 100))
+/** Used only for its seeded random helpers. */
 const random = new PodGenerator(seed)
 const rbacPath = '/apis/rbac.authorization.k8s.io/v1'
 const apiVersion = 'rbac.authorization.k8s.io/v1'
@@ -44,7 +45,10 @@ afterAll(async () => {
 const pathOf = ({ kind, metadata }: KubeObject) =>
   `${rbacPath}${metadata.namespace ? `/namespaces/${metadata.namespace}` : ''}/${kind.toLowerCase()}s`
 
-/** Replaces the objects, and waits until the authorizer has seen a later change to each of the four kinds. */
+/**
+ * Replaces the RBAC objects and waits for the authorizer to load them. It has done so once it honors marker
+ * roles and bindings (namespaced and cluster-wide), which are created last.
+ */
 async function replaceObjects(objects: readonly KubeObject[]) {
   const marker = `mark-${Math.random().toString(36).slice(2)}`
   const markerRequests = ['', 'vault'].map(namespace =>
@@ -203,7 +207,10 @@ describe('escalation', () => {
     roleRef: { kind: 'ClusterRole', name: 'cluster-admin' },
     subjects: [subject],
   })
-  /** The permissions of each rule. In the negative case, the last one is given for another name or namespace. */
+  /**
+   * The permissions that each escalation rule needs, as [verb, resource, namespace, name]. User `<rule>` gets
+   * them all. User `no-<rule>` gets the last one only for another name or namespace.
+   */
   const cases: Record<string, readonly (readonly [string, string, string?, string?])[]> = {
     bind: [
       ['create', bindings],

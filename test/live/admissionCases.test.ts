@@ -13,9 +13,11 @@ import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { reportFigure } from './figures.ts'
 
 let cluster: Cluster
+/** Each recorded request has the API server's actual response in `seen`. */
 let recording: Recording
 let responseRecording: Recording
 const coreCases = readCases('core')
+/** `own` holds this project's additions to the core cases. */
 const extraCases = readCases('own')
 
 /** Mismatch descriptions by case ID. */

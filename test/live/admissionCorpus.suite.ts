@@ -71,8 +71,8 @@ async function recordDryRuns(
     const response = await send(server, request)
     const { code, warnings } = response
     const observed = { ...statusOf(response), code, warnings, audit: {}, calls: [] }
-    return {
-      ...{ id: request.id, request, stored: null, objects, documents: {}, answers: {}, at: Date.now() },
+    // In the recording format, `answers` holds webhook responses and `seen` is the API server's response.
+    return { ...{ id: request.id, request, stored: null, objects, documents: {}, answers: {}, at: Date.now() },
       seen: { ...observed, object: code < 400 ? response.body : null },
     }
   })

@@ -1,4 +1,7 @@
-/** Tests that need every alpha and beta API. `snapshot` compares discovery, so it runs before `resources` adds a CRD. */
+/**
+ * Tests that need every alpha and beta API. The `snapshot` suite compares API discovery results, so it must
+ * run before the `resources` suite adds a CRD.
+ */
 import { describeOnOneCluster } from './sharedCluster.ts'
 
 describeOnOneCluster(

@@ -91,6 +91,7 @@ const planOperation = (ref: ObjectRef, operation: Operation) =>
   app.engine.handlers['operations.plan']({ context: app.context, targets: [ref], operation }, signal)
 const planUndo = ({ steps }: Run) =>
   app.engine.handlers['writes.undo']({ entries: steps.flatMap(({ entryId }) => entryId ?? []) }, signal)
+/** A `grace` of -1 uses the object's own grace period. */
 const deletion = { type: 'delete', propagation: null, grace: -1, preconditions: 'uid' } as const
 
 describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
@@ -391,6 +392,7 @@ webhooks:
   await expect
     .poll(async () => (await app.plan(changed)).confirmation?.text, { timeout: 20_000 })
     .toBe('no preview')
+  // `typed` is the confirmation text that the user entered.
   await expect(app.send(await app.plan(changed), { typed: '' })).rejects.toMatchObject({
     body: { reason: 'NotTyped' },
   })

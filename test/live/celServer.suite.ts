@@ -1,4 +1,4 @@
-/** Runs the case file expressions in policies on a real API server and compares with the library. */
+/** Runs sample CEL expressions in policies on a real API server, and compares with Gatehouse's results. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { readBase } from '../admission/base.ts'
@@ -40,6 +40,7 @@ afterAll(async () => {
   server?.close()
 })
 
+/** In the recording format, `seen` is the API server's response and `answers` holds webhook responses. */
 const toRecord = (
   request: RecordedRequest['request'],
   observed: RecordedRequest['seen'],
@@ -74,7 +75,7 @@ it('produces the same values, runtime errors and compile errors as the API serve
   expect(expressions.length).toBeGreaterThanOrEqual(150)
 })
 
-/** Returns the warnings that only the server or only the library produces. */
+/** The policies report values and runtime errors as warnings. Returns those that only one side produces. */
 async function diffValues(): Promise<readonly string[]> {
   const policyNames = [...Map.groupBy(validExpressions, ({ policy }) => policy).keys()]
   const mismatches = await inParallel(policyNames, 6, async policy => {
@@ -97,7 +98,7 @@ async function diffValues(): Promise<readonly string[]> {
   return mismatches.flat()
 }
 
-/** Returns the rejection messages that differ between the server and the library. */
+/** Returns the rejection messages that differ between the API server and Gatehouse. */
 async function diffRejections(): Promise<readonly string[]> {
   const policies = buildCelPolicies(invalidExpressions).filter(({ kind }) => kind.endsWith('Policy'))
   const mismatches = await inParallel(policies, 6, async object => {

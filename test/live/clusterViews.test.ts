@@ -1,4 +1,4 @@
-/** Resource usage and the admission configuration. `admission` is last because it adds an unavailable APIService. */
+/** Tests the usage and admission views. `admission` runs last because it adds an unavailable APIService. */
 import { describeOnOneCluster } from './sharedCluster.ts'
 
 describeOnOneCluster({

@@ -62,7 +62,7 @@ it('prints the same header, rows and cells as kubectl get', async () => {
       const { actual, expected, elapsedMs } = await runBoth(kind, '-A', '-o', 'wide')
       return diffTables(parseTable(actual), parseTable(expected), elapsedMs)[0]
     }
-    // Controllers can change a list, such as Events, between the two requests.
+    // Controllers can change a list, such as Events, between the two requests, so try up to three times.
     const difference = (await findDifference()) && (await findDifference()) && (await findDifference())
     if (difference !== undefined) mismatches.push(`${kind}: ${difference}`)
   }

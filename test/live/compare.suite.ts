@@ -108,6 +108,7 @@ it('compares a folder of manifests with the cluster by dry run, without writing'
   expect(result.error).toBeUndefined()
   const rows = result.rows.map(({ file, line, state, fields }) => ({ file, line, state, fields }))
   expect(rows).toHaveLength(7)
+  // `unread` is a document that could not be parsed, and `refused` is one whose dry run failed.
   for (const row of [
     { file: 'a.yaml', line: 1, state: 'same', fields: [] },
     { file: 'a.yaml', line: 6, state: 'different', fields: ['data.key'] },

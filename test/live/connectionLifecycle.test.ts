@@ -1,6 +1,6 @@
 /**
  * Connection status and recovery times during outages, revoked permissions and expired logins.
- * Metric IDs that end in `.said` time how soon a failure is reported, and those in `.back` time the recovery.
+ * Metric IDs that end in `.said` measure the time to report a failure; `.back` is the time to recover.
  */
 
 import { chmod, cp, mkdir, rm, writeFile } from 'node:fs/promises'

@@ -11,6 +11,7 @@ it('reports an Ingress in every view while a NetworkPolicy blocks its backend', 
   onTestFinished,
 }) => {
   const cluster = sharedCluster()
+  /** Runs kubectl and returns its stderr. */
   const kubectl = async (command: string, objects: readonly object[] = []) =>
     (
       await cluster.kubectl(command.split(' '), {
@@ -33,6 +34,7 @@ it('reports an Ingress in every view while a NetworkPolicy blocks its backend', 
     )
   await waitForProblem(false)
 
+  // Port 80 is the Service port, so this policy does not allow the Pod's target port.
   await kubectl('apply -f -', [policyAllowingPort(80)])
   expect((await waitForProblem(true)).problems.find(item => item.title === title)).toMatchObject({
     code: 'networkPolicy',

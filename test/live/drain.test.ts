@@ -9,6 +9,7 @@ let harness: EngineUnderTest
 const ns = 'drain'
 const drain = (overrides: Partial<Extract<Operation, { type: 'drain' }>> = {}): Operation => ({
   type: 'drain',
+  // Both are in seconds. As in kubectl, -1 uses the Pod's grace period and 0 means no timeout.
   grace: -1,
   timeout: 0,
   deleteEmptyDir: false,
@@ -197,6 +198,7 @@ it('respects PDBs, reports blocked evictions and keeps completed steps on cancel
   const monitor = (async () => {
     while (!isDone) minReady = Math.min(minReady, (await listPods('web')).filter(isReady).length)
   })()
+  // A step is `held` while a PDB blocks its eviction.
   const blockedState = await run
     .until(
       state =>
@@ -248,7 +250,7 @@ it('reports the blocker on timeout, and succeeds on retry once it is removed', a
   const resumed = await run.retry()
   expect(stepsOf(resumed, 'tight').map(({ phase }) => phase)).toEqual(['done'])
   // A retry still skips the blocked Pods, and the run fails because they remain.
-  // NeverMet means that PDBs can frozen allow the eviction, and Stays that the drain options exclude the Pod.
+  // NeverMet means that PDBs can never allow the eviction, and Stays that the drain options exclude the Pod.
   const blockedReasons = resumed.steps.flatMap(({ error }) => error?.reason ?? []).sort()
   reportFigure('operations.drainBlocked', blockedReasons.length, 'pods', '6')
   expect([resumed.phase, blockedReasons.join()]).toEqual([

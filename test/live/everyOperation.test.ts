@@ -131,7 +131,7 @@ function waitForRunning(name: string): Promise<Record<string, unknown>> {
   })
 }
 
-/** Polls until `probe` returns a truthy value. Throws after 90 s. */
+/** Polls until `condition` returns a truthy value. Throws after 90 s. */
 async function waitFor<T>(probe: () => T | Promise<T>): Promise<NonNullable<T>> {
   for (const deadline = Date.now() + 90_000; Date.now() < deadline; await sleep(50)) {
     const result = await probe()
@@ -155,7 +155,7 @@ async function createService(): Promise<void> {
   })
 }
 
-/** Creates a Node with that Pod's IP. The API server does not proxy to the real nodes' loopback IPs. */
+/** Creates a Node with the host-network Pod's IP. The API server does not proxy to loopback node IPs. */
 async function createNode(address: string): Promise<void> {
   const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'backend' } }
   await createObject('/api/v1/nodes', node)
@@ -191,6 +191,7 @@ const actionOrder = [
   'deletecollection',
 ]
 
+/** Returns one batch of operations per resource, in the order in which they must run. */
 function groupByResource(): readonly (readonly ApiOperationSummary[])[] {
   const groups = Map.groupBy(
     catalog.operations,
@@ -227,10 +228,9 @@ async function runGroup(operations: readonly ApiOperationSummary[]): Promise<rea
   return failures
 }
 
-/** Creates the target object if the group has no create operation. */
+/** Creates the target object if the batch has no create operation. */
 async function ensureTarget(operations: readonly ApiOperationSummary[], name: string): Promise<void> {
   const create = operations.find(({ action, subresource }) => action === 'create' && subresource === '')
-  // A create operation creates the object itself.
   if (create !== undefined || !operations.some(({ path }) => path.includes('{name}'))) return
   const list = operations.find(({ action }) => action === 'list')
   if (list === undefined || list.resource === 'componentstatuses') return
@@ -250,6 +250,7 @@ async function runOperation(operation: ApiOperationSummary, name: string): Promi
     const outcome = await runCall(engine.handlers, call)
     // Retry on conflict, because controllers write to the same objects.
     if (/: 409 /.test(outcome.reason) && attempt < 4) continue
+    // The explorer sends writes as a `plan`, and exec, attach and port-forward over a `channel`.
     if (outcome.route === 'plan' || outcome.route === 'channel') mutatingCalls.push(call)
     // The POST variant uses SPDY. The equivalent WebSocket request is sent instead.
     if (outcome.route === 'channel' && operation.method === 'POST')
@@ -303,6 +304,7 @@ it.skipIf(referenceOperations.length === 0)('offers every operation of the API r
 })
 
 it('a read-only context blocks every mutating operation, even with consent', async () => {
+  // `protectedIds` is the settings key for read-only contexts.
   const { protectedIds } = await engine.handlers['settings.change'](
     { protectedIds: [context] },
     new AbortController().signal,

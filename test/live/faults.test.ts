@@ -21,7 +21,7 @@ let proxy: FaultProxy
 let gatehouse: RunningApp
 let context: string
 let heapFile: string
-/** Object counts while a view is open. All must be nonzero, or the leak check is ineffective. */
+/** Heap object counts while a view is open. All must be nonzero, or the leak check is ineffective. */
 let countsWhileOpen: ReadonlyMap<string, number>
 let baseline: { readonly fileCount: number; readonly objectCounts: ReadonlyMap<string, number> }
 const path = '/api/v1/configmaps'
@@ -135,7 +135,7 @@ async function waitForRecovery(name: string, start = performance.now(), budgetMs
   return elapsedMs
 }
 
-/** Injects the faults and cuts the open watch, so that the reconnect runs into them. */
+/** Injects the faults and closes ("cuts") the open watch, so that the reconnect runs into them. */
 async function reconnectWithFaults(...faults: readonly Fault[]): Promise<void> {
   for (const fault of faults) await inject(fault)
   await inject({ action: 'cut', open: true, count: 1, match: { ...configMapRequests, watch: true } })
@@ -302,7 +302,7 @@ describe('while one watch is stalled', () => {
       retryAfterSeconds: 2,
       match: configMapRequests,
     })
-    // If reconnecting is slow, the list is first stale because of the cut.
+    // If reconnecting is slow, the list is first stale because its watch was closed.
     await expect.poll(() => waitForPhase('stale')).toMatchObject({ reason: { kind: 'throttled' } })
     const { retryAt } = await waitForPhase('stale')
     expect(retryAt).toBeGreaterThan(start + 1500)

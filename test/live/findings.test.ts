@@ -34,7 +34,7 @@ it('reports no findings for a new cluster', async () => {
   expect([code, stderr]).toEqual([0, ''])
 })
 
-/** Invalid declarations and similar valid ones. The boolean is whether the server accepts each. */
+/** Invalid manifests and similar valid ones. The boolean is whether the server accepts each. */
 const declarations: readonly (readonly [string, string, boolean])[] = [
   ['a path without a slash', webhook({ path: 'check' }), false],
   ['a path with an empty segment', webhook({ path: '/a//b' }), false],
@@ -102,6 +102,7 @@ it('flags exactly the declarations that the server rejects', async () => {
   const file = join(cluster.dir, 'example.yaml')
   await writeFile(file, cases.map(({ yaml }) => yaml).join('\n---\n'))
   const findings = await getFindings('--snapshot', file)
+  // The IDs of the findings for an invalid field, webhook URL and Service path.
   const rejectionIds = ['declaration-refused', 'address-refused', 'service-path-odd']
   for (const { title, yaml, isValid, name } of cases) {
     const { code } = await cluster.kubectl(['create', '--dry-run=server', '-f', '-'], { input: yaml })
@@ -191,6 +192,7 @@ it('reports failing webhook calls, failing expressions and mutations of atomic l
   expect(evidenceFor('webhook-failing-open')).toContain('dead.example.com')
   expect(evidenceFor('expression-fails')).toContain('no such key: data')
   expect(evidenceFor('mutation-atomic')).toContain('spec.tolerations of pods')
+  // No finding about an objectSelector that can be bypassed.
   expect(evidenceFor('object-selector-dodgeable')).toBe('')
 })
 

@@ -109,6 +109,7 @@ const web = ref('apps', 'deployments', 'web')
 const service = ref('', 'services', 'web')
 
 async function startForward(context: string, target: ObjectRef, port: string, local = 0): Promise<Forward> {
+  // `asked` is the requested remote port, as a number or a name.
   const ports = [{ asked: port, local }]
   return app.client.call('forwards.start', { context, ref: target, ports, address: '127.0.0.1' })
 }
@@ -395,6 +396,7 @@ describe('a webhook’s serving certificate', () => {
 it('a read-only context stops its forwards and rejects new ones', async () => {
   const forward = await startForward(directContext, web, 'http')
   await waitForForward(forward.id, ({ phase }) => phase === 'open')
+  // `protectedIds` and `ProtectedContext` are the released names for read-only contexts.
   await app.client.call('settings.change', { protectedIds: [directContext] })
   await waitForForward(
     forward.id,

@@ -1,4 +1,4 @@
-/** Health on a real API server, in lists and in the CLI. */
+/** Tests object health, as shown in lists and by `gatehouse health`, against a real API server. */
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Cluster, ClusterUser } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'

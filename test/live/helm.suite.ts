@@ -1,4 +1,4 @@
-/** The Helm view against the real helm, on the realistic fixture. */
+/** Compares Gatehouse's Helm release data with the output of the helm CLI on a live cluster. */
 import { cp, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'

@@ -1,4 +1,4 @@
-/** Reproduces public incidents. Each must yield one problem with the same root cause as the map. */
+/** Reproduces public incidents. Each must yield one problem with the same root cause as the resource map. */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
@@ -49,7 +49,7 @@ const probePod = (namespace: string, until: string) =>
   kubectl(`run app --image=app:1 --dry-run=server --request-timeout=3s -n ${namespace}`, { until })
 const names = (...list: string[]) => list.map(name => ({ name }))
 
-/** Waits for the only problem that affects an object, and compares it with the maps of the affected objects. */
+/** Waits for exactly one matching problem, and checks that each affected object's map shows the same cause. */
 function expectProblem(affected: RegExp, expected: object): Promise<ClusterProblem> {
   return vi.waitFor(async () => {
     const matching = (stream.value?.problems ?? []).filter(problem =>
@@ -196,7 +196,7 @@ it('shows all dependents of a built-in object in `gatehouse tree`', async () => 
 })
 
 it('filters `gatehouse problems` by namespace', async () => {
-  // Delete these webhooks first: the CLI cannot date their past failures and would report a gap.
+  // Delete these webhooks first: the CLI cannot tell when they failed and would report an incomplete result.
   await kubectl('delete mutatingwebhookconfigurations slow-1 slow-2')
   expect(await gatehouse('problems -n retired')).toMatchObject({
     ...{ code: 1, version: 1, incomplete: [] },

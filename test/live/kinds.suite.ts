@@ -10,6 +10,7 @@ let team: RunningApp
 
 beforeAll(async () => {
   cluster = sharedCluster()
+  // The namespace is named "123" to check that starter manifests quote numeric names.
   await cluster.apply(objects)
   admin = await startGatehouse({ kubeconfig: cluster.kubeconfig })
   team = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
@@ -39,7 +40,7 @@ it('the API server accepts every starter manifest, and the registry knows the pl
     },
   )
   expect(result).toMatchObject({ code: 0, stderr: '' })
-  // The policy's starter also contains a binding.
+  // The ValidatingAdmissionPolicy starter manifest also contains a binding.
   expect(result.stdout.trim().split('\n')).toHaveLength(kinds.length + 1)
 })
 

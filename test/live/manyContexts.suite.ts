@@ -13,6 +13,7 @@ import { sharedCluster } from './sharedCluster.ts'
 
 const healthyNames = ['healthy-1', 'healthy-2', 'healthy-3'] as const
 const failingContexts = Array.from({ length: 17 }, (_, index) => {
+  // `silent` never responds, and `refusing` refuses connections.
   const failures: readonly FailureMode[] = ['silent', 'refusing', 'unauthorized', 'hungPlugin']
   return { name: `failing-${index}`, failure: failures[index % failures.length]! }
 })
@@ -64,7 +65,7 @@ const idOf = (app: RunningApp, name: string): string =>
   app.contexts.find(context => context.name === name)!.id
 
 it('17 failing contexts do not delay three healthy ones', async () => {
-  // Alternate between two backends, so that machine load affects both equally.
+  // Alternate between two app instances, so that machine load affects both equally.
   const baseline = await startGatehouse({ kubeconfig: clusters.kubeconfig })
   const withFailures = await startGatehouse({ kubeconfig: clusters.kubeconfig })
   try {
@@ -109,6 +110,7 @@ it('a merged list of 20 contexts shows the healthy rows promptly and the status 
     )
     reportBudget('many.merged-20', performance.now() - startedAt, 'ms', 5000)
     expect(frame.sources).toHaveLength(20)
+    // Each row key starts with a prefix that identifies its source.
     expect(new Set(frame.keys.map(key => key.slice(0, key.indexOf('|')))).size).toBe(healthyNames.length)
     const text = await app.client.call('tables.copy', {
       sources: ids.map(context => ({ context, resource: configMaps, namespaces: [] })),

@@ -50,6 +50,7 @@ const testCase = (operation: Operation, target: () => ObjectRef, verify: Case['v
 const web = () => refTo('deployments.apps', 'web')
 const db = () => refTo('statefulsets.apps', 'db')
 const widgetRef = () => refTo('widgets.test.dev', 'one')
+/** A grace period of -1 uses the object's default. */
 const deletion = { propagation: null, grace: -1, preconditions: 'uid' } as const
 
 /** Order matters: later cases depend on earlier ones. */
@@ -106,6 +107,7 @@ const cases: readonly Case[] = [
   testCase({ type: 'containers', containers: { main: { image: 'db:2' } } }, db, object =>
     expect(JSON.stringify(object)).toContain('db:2'),
   ),
+  // Revision 0 means the previous revision.
   testCase({ type: 'rollBack', revision: 0 }, db, object =>
     expect(JSON.stringify(at(object, 'spec', 'template'))).toContain('db:1'),
   ),

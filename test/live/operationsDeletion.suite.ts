@@ -22,7 +22,7 @@ const api = () => harness.engine.contexts.get(harness.context)
 const deleteOperation = (overrides: Partial<Extract<Operation, { type: 'delete' }>> = {}): Operation => ({
   type: 'delete',
   propagation: 'Background',
-  grace: -1,
+  grace: -1, // Use each object's own grace period.
   preconditions: 'uid',
   ...overrides,
 })

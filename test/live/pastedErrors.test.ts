@@ -1,4 +1,4 @@
-/** Real errors from kubectl, Helm and the workload controllers lead to the rule that caused them. */
+/** Provokes real errors from kubectl, Helm and controllers, and checks that Gatehouse finds their cause. */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
@@ -39,7 +39,7 @@ const podError = (namespace: string, container?: object, spec?: object) => () =>
     spec: podSpec(container, spec),
   })
 
-/** Creates a workload, and returns its condition (ReplicaSet) or its event (other kinds). */
+/** Creates a workload and returns the error from its condition (ReplicaSet) or its FailedCreate event. */
 const controllerError =
   (kind: string, namespace: string, container?: object) => async (): Promise<string> => {
     const name = kind.toLowerCase()
@@ -92,6 +92,7 @@ async function findCauses(text: string, { client } = app, id = context): Promise
   return result?.causes ?? []
 }
 
+/** Checks the error as printed, embedded in JSON, hard-wrapped, and with CI log timestamps. */
 async function expectCauses(text: string, expected: readonly string[]): Promise<void> {
   const wrapped = text.replace(/.{60}/g, '$&\n')
   const prefixed = wrapped.replace(/^/gm, '2026-01-01T10:00:00.1234567Z ')
@@ -105,6 +106,7 @@ async function expectCauses(text: string, expected: readonly string[]): Promise<
   }
 }
 
+/** The result of `summarize` for a rule of a validating policy. */
 const rule = (policy: string, path: string, binding = policy): string =>
   `validating/${policy} validating/${binding} ${path}`
 const keysRule = (index: number): string => rule('keys', `validations[${index}]`, 'keys-rules')

@@ -19,7 +19,7 @@ import {
 } from './patchRandom.ts'
 import { oraclePath, requireOracle } from './prerequisites.ts'
 
-/** Built by `node test/cluster/build.mjs patch`. */
+/** The oracle runs the upstream code. Built by `node test/cluster/build.mjs patch`. */
 const binary = oraclePath('patch')
 
 interface Result {
@@ -34,10 +34,13 @@ interface Result {
 }
 
 interface Query {
+  /** JSON Patch, an ApplyConfiguration merge, or custom resource validation. */
   readonly kind: 'json' | 'apply' | 'custom'
   readonly document: Value
   readonly patch?: Value
+  /** The OpenAPI schemas of an `apply` query. */
   readonly schemas?: Value
+  /** The CRD schema of a `custom` query. */
   readonly schema?: Value
   readonly old?: Value
 }

@@ -12,7 +12,7 @@ import { PodGenerator } from './podRandom.ts'
 import { oraclePath, requireOracle } from './prerequisites.ts'
 import { randomAccess } from './rbacRandom.ts'
 
-/** The upstream admission code, built by `node test/cluster/build.mjs podsecurity`. */
+/** The test oracle: upstream admission code, built by `node test/cluster/build.mjs podsecurity`. */
 const binary = oraclePath('podsecurity')
 
 interface OracleResult {

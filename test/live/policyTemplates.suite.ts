@@ -1,4 +1,4 @@
-/** The real API server accepts every policy template, and each warns about violations only. */
+/** Checks on a real API server that each policy template is valid and warns only about violating objects. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { policyTemplates, templateManifest } from '#shared/policy/authoring/templates.ts'
 import { checkExpressions, getExpressionGroups } from '#shared/policy/playground/index.ts'

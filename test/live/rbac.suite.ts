@@ -12,7 +12,7 @@ const pods = { group: '', version: 'v1', resource: 'pods' }
 beforeAll(async () => {
   cluster = sharedCluster()
   await cluster.apply(rbacObjects)
-  // The context names one of the two namespaces; the settings name the other.
+  // The user cannot list namespaces. `shop` comes from the kubeconfig context, and `payments` from settings.
   const file = cluster.userKubeconfig('team')
   const text = await readFile(file, 'utf8')
   const kubeconfig = join(cluster.dir, 'team-shop.kubeconfig')

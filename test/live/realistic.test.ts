@@ -9,7 +9,7 @@ describe.skipIf(!canInstallRealistic)('realistic cluster', () => {
     health: () => import('./health.suite.ts'),
     problems: () => import('./problems.suite.ts'),
     helm: () => import('./helm.suite.ts'),
-    // Last, because it leaves APIs broken.
+    // Tests the `why` command. It runs last because it leaves some APIs unavailable.
     why: () => import('./why.suite.ts'),
   })
   beforeAll(() => installRealistic(sharedCluster(), isSoak ? 'full' : 'small'))

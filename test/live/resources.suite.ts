@@ -25,7 +25,7 @@ afterAll(async () => {
 const nameOf = ({ group, version, resource }: ResourceInfo): string =>
   `${resource}.${version}.${group || 'core'}`
 
-/** Lists and opens a kind if its verbs allow. Returns an error message, or null on success. */
+/** Lists a resource and opens its first object, if its verbs allow. Returns an error message or null. */
 async function openKind(info: ResourceInfo): Promise<string | null> {
   const supports = (verb: string): boolean => info.verbs.includes(verb)
   if (!supports('list') && !supports('get'))

@@ -120,6 +120,7 @@ function withOneLineChanged(text: string, fileIndex: number): string {
   const freeText = leaves.filter(({ path }) =>
     /^(?:name|description|message|image)$/.test(String(path.at(-1))),
   )
+  // Every fourth file may have any field edited.
   const candidates = fileIndex % 4 === 0 || freeText.length === 0 ? leaves : freeText
   // Multiplying by a prime varies the chosen field from file to file.
   const leaf = candidates[(fileIndex * 7919 + seed) % Math.max(1, candidates.length)]
@@ -155,6 +156,7 @@ function alterValue(value: unknown): unknown {
   return typeof value === 'number' ? value + 1 : `${String(value)}x`
 }
 
+/** Returns -1 if lines were added or removed. */
 function countChangedLines(before: string, after: string): number {
   const lines = after.split('\n')
   const oldLines = before.split('\n')

@@ -167,6 +167,7 @@ it('never contacts a context that is not open', async () => {
 })
 
 it('prints the same Pods as kubectl for a selector, across several pages', async () => {
+  // The selector matches every seeded Pod.
   const { stdout } = await cli(
     'pods',
     'test-cluster.gatehouse.test/shown-only!=no',
@@ -205,6 +206,7 @@ it('searches a snapshot', async () => {
   expect(JSON.parse(stdout).items).toMatchObject([{ object: { name: 'needle-settings' } }])
 })
 
+// Exit code 2 is a usage error, and 3 means that the search was incomplete.
 it.each([
   [0, ['no-such-name']],
   [0, ['needle', '--context', 'team']],

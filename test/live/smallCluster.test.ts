@@ -1,4 +1,4 @@
-/** Suites that need only a few objects. The policy templates come last, because they warn about later writes. */
+/** Suites that need only a few objects. `policyTemplates` is last, because its policies affect later writes. */
 import { describeOnOneCluster } from './sharedCluster.ts'
 
 describeOnOneCluster({

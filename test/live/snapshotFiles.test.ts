@@ -11,7 +11,7 @@ import { diffTables, type PrintedTable, parseTable } from './kubectlTable.ts'
 import { comparedKinds, kindName, seedCluster } from './listFixtures.ts'
 
 const runCli = warmCli()
-/** The server sorts FlowSchemas by precedence. An autoscaler without metrics keeps changing. */
+/** The server sorts FlowSchemas by precedence. An HPA without metrics keeps changing. */
 const excludedKinds = new Set([
   'flowschemas.flowcontrol.apiserver.k8s.io',
   'horizontalpodautoscalers.autoscaling',

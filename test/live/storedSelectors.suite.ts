@@ -27,6 +27,7 @@ it('predicts the errors of invalid selectors that are already stored', async () 
   await cluster.apply(
     names.map(name => `---\n{apiVersion: v1, kind: Namespace, metadata: {name: ${name}}}`).join('\n'),
   )
+  // The API server rejects invalid selectors, so write the configuration directly to etcd.
   await cluster.etcd.put(
     '/registry/validatingwebhookconfigurations/stored',
     JSON.stringify({

@@ -280,7 +280,7 @@ it('randomly dropped connections end in a defined state and leak nothing', {
     await sleep(delayMs)
     const pendingWrite = terminal.type('x'.repeat(random() * 300_000)).catch(() => undefined)
     const ended = terminal.waitForExit()
-    // A connection that was still opening can survive the first cut.
+    // A connection that was still opening can survive the first disconnect.
     for (let hasExited = false; !hasExited; ) {
       await proxy.cut()
       hasExited = await Promise.race([ended.then(() => true), sleep(250).then(() => false)])
@@ -460,6 +460,7 @@ describe('debugging', () => {
     const before = await podNames()
     const runningTerminal = await terminals.open(shell)
     await runningTerminal.waitFor(({ phase }) => phase === 'open')
+    // `protectedIds` is the settings key for read-only contexts.
     await direct.client.call('settings.change', { protectedIds: [context] })
     const attempts = [
       terminals.open(shell),

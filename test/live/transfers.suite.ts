@@ -270,7 +270,7 @@ function isTarRunning(): boolean {
   try {
     return !/^State:\s+Z/m.test(readFileSync(status, 'utf8'))
   } catch (error) {
-    // The process can end at any moment, also during the read.
+    // The process can end at any moment, even during the read.
     if (['ENOENT', 'ESRCH'].includes((error as NodeJS.ErrnoException).code ?? '')) return false
     throw error
   }

@@ -93,6 +93,7 @@ it('usage matches kubectl top, and lists sort by it', async () => {
   )
   namespaceStream.close()
   const actual = new Map([...nodeUsage, ...namespaceUsage.podList].map(item => [item.name, item] as const))
+  // kubectl top rounds CPU up to millicores and memory down to MiB.
   const matched = expected.filter(({ name, cpu, memory }) => {
     const result = actual.get(name)
     return (
@@ -173,6 +174,7 @@ it('sends Prometheus only range queries, only after consent, and never in a read
   expect(series).toEqual([{ name: 'main', cpu: times.map(() => 250), memory: times.map(() => 250_000_000) }])
   expect(prometheus.requests.every(line => line.startsWith('GET /api/v1/query_range?'))).toBe(true)
   const before = prometheus.requests.length
+  // `protectedIds` is the settings key for read-only contexts.
   await client.call('settings.change', { protectedIds: [context] })
   await state.until(value => value.state === 'found' && value.isReadOnly)
   await expect(fetchHistory()).rejects.toMatchObject({ body: { reason: 'ProtectedContext' } })

@@ -30,6 +30,7 @@ beforeAll(async () => {
   cluster = await startCluster()
   server = new ApiServer(cluster)
   await cluster.apply(readCase('setup.yaml'))
+  // Valid manifests are created in `stored` by default. `empty` has none, so creates there do not conflict.
   const namespaces = ['stored', 'quotas', 'empty']
   for (const name of namespaces) {
     await server.call('POST', '/api/v1/namespaces', { body: { metadata: { name } } })
@@ -39,7 +40,7 @@ beforeAll(async () => {
   }
   comparer = await TraceComparer.create(server, [...namespaces, 'shop'])
   for (const manifest of manifests) {
-    const { code, message, trace } = await comparer.compare(manifest, namespaceOf(manifest), null, false)
+    const { code, message, trace } = await comparer.compare(manifest, namespaceOf(manifest), null, /* dryRun */ false)
     expect([code, message, trace.status]).toEqual([201, '', null])
   }
 })
@@ -105,7 +106,7 @@ describe('gatehouse trace', () => {
       ])
       expect(applied.stderr).toContain(` ${field}: `)
     } else {
-      const { message } = await comparer.compare(parse(readFileSync(file, 'utf8')), 'shop', null, false)
+      const { message } = await comparer.compare(parse(readFileSync(file, 'utf8')), 'shop', null, /* dryRun */ false)
       expect(output.status.message).toBe(message)
     }
   })
@@ -223,7 +224,7 @@ async function expectAgreement(
 
 it(
   'predicts the rejections of random single-field mutations',
-  () => expectAgreement('validation', manifests, true),
+  () => expectAgreement('validation', manifests, /* withUpdates */ true),
   900_000,
 )
 

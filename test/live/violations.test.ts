@@ -196,6 +196,7 @@ it('starts watching reports only after their CRDs are installed', async () => {
       policy('object.metadata.namespace == "one"'),
     ]),
   )
+  // `caps` lists the constraints whose status has a truncated list of violations.
   const { id, rows, caps } = await waitFor(view, ({ total, isLoading }) => total === 24 && !isLoading)
   expect([rows.length, caps]).toEqual([10, [{ policy: 'owner', binding: 'owners', listed: 20, total: 25 }]])
   const csv = await app.engine.handlers['violations.export']({ id }, signal)

@@ -1,4 +1,4 @@
-/** Watches on a real API server behind proxies that buffer, filter or delay them. */
+/** Tests watches against a real API server behind proxies that buffer, filter or delay responses. */
 import { spawn } from 'node:child_process'
 import { beforeAll, describe, it, type TestContext } from 'vitest'
 import type { TableFrame, WatchFallback } from '#shared/ipc/index.ts'

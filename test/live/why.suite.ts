@@ -1,4 +1,7 @@
-/** Reproduces public incidents to check that `why` finds the cause and `trace` matches the server. */
+/**
+ * Reproduces public incidents to check that `gatehouse why` finds the cause of an error, and that
+ * `gatehouse trace` agrees with the API server.
+ */
 import { cp, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
@@ -105,6 +108,7 @@ it('finds the CRD for a storedVersions error', async () => {
 describe('a Helm release', () => {
   const release = { namespace: 'rel', name: 'probe' }
   const chart = join(casesFolder, 'engines/helm/chart')
+  /** Runs `helm upgrade`. Resolves to its error output, or to an empty string on success. */
   const upgrade = (path = chart): Promise<string> =>
     runHelm(sharedCluster(), [
       'upgrade',
@@ -129,7 +133,7 @@ describe('a Helm release', () => {
     stream.close()
     return revisions[0]
   }
-  /** Rewrites revision 2 to simulate an interrupted or older Helm. */
+  /** Rewrites revision 2 to simulate an interrupted upgrade or a release with outdated APIs. */
   async function rewriteRevision(status: string, ageMinutes: number, manifest = ''): Promise<void> {
     const secret = JSON.parse((await kubectl(`get secret -n rel ${releaseSecretRef(2).name} -o=json`)).stdout)
     const storedRelease = JSON.parse(gunzipSync(Buffer.from(atob(secret.data.release), 'base64')).toString())

@@ -52,6 +52,7 @@ interface Cause {
   readonly spec?: object
 }
 
+/** Each entry violates one rule of `admissionSetup`, except `none`, whose Pods are allowed. */
 const causes: readonly Cause[] = [
   { name: 'policy', container: { image: 'app:latest' } },
   { name: 'webhook', app: 'denied' },

@@ -115,7 +115,7 @@ it('reports field manager conflicts and supports forcing, omitting or releasing 
     { field: 'spec.template.spec.containers[name=web].image', draftValue: 'nginx:2', liveValue: 'nginx:1' },
   ])
   const replicas = [{ ref: ref(deployments, 'contested'), path: ['spec', 'replicas'] }]
-  // Leave one field to its manager and take ownership of the other.
+  // Force the apply to take ownership of the image, but omit replicas so that its manager keeps it.
   const partial = await app.plan(text, { method: apply(true), leave: replicas })
   expect(partial.steps[0]?.problem).toBeUndefined()
   expect(partial.steps[0]?.changes.map(({ field, cause }) => [field, cause.by])).toEqual([
@@ -375,6 +375,7 @@ it('plans but never writes in a read-only context, and enforces typed confirmati
   expect(guardedPlan.confirmation?.text).toBeTruthy()
   await expect(app.send(guardedPlan, { typed: 'something else' })).rejects.toThrow(/type/)
   const earlierPlan = await app.plan(text)
+  // `protectedIds` is the settings key for read-only contexts, and `ProtectedContext` is their error reason.
   await handlers['settings.change']({ confirmTyping: [], protectedIds: [app.context] }, signal)
   // The context became read-only after planning, so the write fails when it is sent.
   const run = await app.waitForRun(await app.send(earlierPlan))

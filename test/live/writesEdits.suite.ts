@@ -119,6 +119,7 @@ it('a conflict resolution applies to one field of one object, even if the key co
       ),
     )
   await app.write(twoConfigMaps('theirs'), asManager('other'))
+  // `leave` omits a field from the apply, so its current manager keeps it.
   await app.write(twoConfigMaps('mine'), { method: apply(true), leave: [{ ref: ref('omitted'), path }] })
   expect((await app.get(ref('omitted'))).data).toEqual({ 'app.example.com': 'theirs' })
   expect((await app.get(ref('forced'))).data).toEqual({ 'app.example.com': 'mine' })
@@ -228,6 +229,7 @@ it('a retried edit keeps a concurrent change, is sent only once and discards its
   expect(run.steps).toMatchObject([{ error: { reason: 'ChangedSince' } }])
   const [retry, other] = [await planRetry(run), await planRetry(run)]
   const runId = await app.send(retry)
+  // `RunWentOn` means that the run has continued since this retry was planned.
   await expect(app.send(other)).rejects.toMatchObject({ body: { reason: 'RunWentOn' } })
   await app.waitForRun(runId)
   expect((await app.get(ref('shared'))).data).toEqual({ a: 'mine', c: 'theirs' })

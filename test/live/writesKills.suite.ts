@@ -34,7 +34,7 @@ function createRandom(seed: number): () => number {
   }
 }
 
-/** When to kill the process: `delayMs` after it prints the line `after`, or during its request. */
+/** When to kill the process: `delayMs` after it prints the line `marker`, or during its request. */
 interface KillPoint {
   readonly after: string
   readonly delayMs: number
@@ -108,6 +108,7 @@ async function checkRecovery(proxy: LossyProxy, killPoint: KillPoint, index: num
         namespace: 'default',
         name,
       })
+      // The child process replaces the initial value "0" with one "x" per keystroke.
       const stored = isMapping(data) ? String(data.typed) : ''
       const history = await app.engine.handlers['writes.history'](
         { search: name, context: '', from: 0, count: 1 },

@@ -1,4 +1,4 @@
-/** Writes with many documents or one very large document. */
+/** Tests applying many documents, and one very large document. */
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { printYaml } from '#shared/diff/index.ts'

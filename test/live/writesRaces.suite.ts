@@ -31,7 +31,7 @@ const ref = (name: string): ObjectRef => ({ resource: configMaps, namespace: 'de
 const configMap = (name: string, data: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n  namespace: default\ndata:\n${data}`
 
-/** Another manager that changes its own field every 100 ms. */
+/** Starts another field manager that writes its own field every 100 ms. `stop` returns the write count. */
 function startWriter(name: string): { stop(): Promise<number> } {
   let count = 0
   let isStopped = false
@@ -197,6 +197,7 @@ it('determines the outcome after a lost response and never writes twice', async 
     await client.stop()
     lossyProxy.stop()
   }
+  // `writes.cut` is the metric ID for writes over a dropped connection.
   reportFigure('writes.cut', `${correctCount}/${total}`, 'outcomes reported correctly', 'all')
   expect(correctCount).toBe(total)
 })

@@ -104,7 +104,7 @@ const apiGroups = discoveryList([
   { metadata: { name: 'metrics.k8s.io' }, versions: [{ version: 'v1beta1', freshness: 'Stale' }] },
 ])
 
-/** Serves documents by path. Responds with 304 if the request matches `etag`. */
+/** Serves documents by path; a number is sent as an error status. Responds with 304 if `etag` matches. */
 function serve(documents: Readonly<Record<string, unknown>>, etag = ''): void {
   server.handler = ({ url, headers }, response) => {
     const document = documents[url.split('?')[0] ?? '']

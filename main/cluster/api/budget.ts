@@ -1,7 +1,7 @@
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 
-/** Average interval between background requests. Stays within 12 a minute, even if sent in pairs. */
+/** Average interval between background requests. Allows at most 12 per minute, even if sent in pairs. */
 const spacingMs = 5500
 /** A burst, such as reconnecting every watch, delays background requests by no more than this. */
 const maxDelayMs = 30_000
@@ -75,7 +75,7 @@ export class RequestBudget {
 
 const budgets = new WeakMap<ClusterSession, RequestBudget>()
 
-/** The budget shared by all users of a session. */
+/** The budget shared by all background requests of a session. */
 export function getRequestBudget(session: ClusterSession, clock: Clock): RequestBudget {
   const budget = budgets.get(session) ?? new RequestBudget(clock)
   budgets.set(session, budget)

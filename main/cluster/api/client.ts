@@ -149,7 +149,7 @@ export async function isAllowed(
   return fieldsOf(fieldsOf(await response.json()).status).allowed === true
 }
 
-/** Reads a JSON document that is not an object or list of a discovered kind. @throws AppError */
+/** Gets the JSON at any API path, without validating it. @throws AppError */
 export async function getJson(
   { session }: ApiClient,
   path: string,

@@ -23,6 +23,7 @@ let activeWatches = 0
 
 const tempPath = (name: string) => path.join(folder, name)
 const hasPluginRun = () => existsSync(tempPath('runs'))
+/** Context c0 uses `token`, c1 uses an exec plugin, and c2 uses a token file that does not exist. */
 const config = (token: string) => {
   const names = servers.map((_server, index) => `c${index}`)
   return `contexts:\n${names.map(name => `- {name: ${name}, context: {cluster: ${name}, user: ${name}}}\n`).join('')}clusters:\n${servers
@@ -200,6 +201,7 @@ test('applies namespace and read-only settings to an open session', async () => 
   })
   expect(session.knownNamespaces()).toEqual(['default', 'pay', 'shop'])
   expect(session.isReadOnly).toBe(false)
+  // `protectedIds` is the stored key for read-only contexts.
   settings.change({ protectedIds: [id('c0')] })
   expect(session.isReadOnly).toBe(true)
   expect(kubeconfig.find(id('c0'))?.isReadOnly).toBe(true)

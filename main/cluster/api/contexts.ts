@@ -28,7 +28,6 @@ export interface ContextsDependencies {
   readonly watchDiscovery: (api: ApiClient) => () => void
   readonly onOpen: (context: ContextId) => void
   readonly onConsent: (context: ContextId) => void
-  /** Called with unexpected errors. */
   readonly onInternalError: (error: unknown) => void
 }
 
@@ -46,12 +45,12 @@ interface ActiveContext {
   target: SessionTarget
   /** How the kubeconfig entry changed after the context was opened. Null if it is unchanged. */
   change: EntryChange | null
-  /** If the session has never connected, any entry change can be applied automatically. */
+  /** Whether the session has ever connected. Until then, any entry change is applied automatically. */
   wasReady: boolean
   readonly stop: () => void
 }
 
-/** After a wake-up, reconnects are staggered over this period. */
+/** After system sleep, reconnects are staggered over this period. */
 const wakeSpreadMs = 800
 
 /** Manages the open contexts and their connection state. */
@@ -189,7 +188,7 @@ export class Contexts implements OpenContexts {
     }
   }
 
-  /** Classifies an entry change. Applies it automatically if the server and user are unchanged. */
+  /** Classifies an entry change. Applies it if the server and user are the same, or `wasReady` is false. */
   #reconcileEntry(active: ActiveContext, latest: SessionTarget | AppError): EntryChange | null {
     const since = this.#deps.clock.now()
     const { change } = active

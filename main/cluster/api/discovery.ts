@@ -51,7 +51,7 @@ export class DiscoveryCache {
     return this.#value
   }
 
-  /** Calls made during a refresh are coalesced into one more refresh. Never rejects. */
+  /** Calls made during a refresh are coalesced into one more refresh. API errors do not reject. */
   refresh(): Promise<void> {
     if (this.#activeRefresh !== null) {
       this.#isRefreshQueued = true
@@ -116,17 +116,13 @@ export class DiscoveryCache {
     }
   }
 
-  /**
-   * Refreshes one root and returns any failure. On failure the cached result is kept, since it is probably
-   * still valid.
-   */
+  /** Returns any failure. The cached result is then kept, since it is probably still valid. */
   async #readRoot(root: Root): Promise<readonly DiscoveryFailure[]> {
     try {
       const cached = this.#entries.get(root)
       const { etag, document } = await this.#fetch(root, cached?.etag ?? '')
       if (document === null) return []
-      // Yield to I/O before processing thousands of kinds. Twice, because the first immediate runs before any
-      // I/O.
+      // Yield to I/O before processing thousands of kinds. The first immediate runs before any I/O.
       await nextTurn()
       await nextTurn()
       const result = isAggregated(document)
@@ -163,7 +159,7 @@ export class DiscoveryCache {
   }
 }
 
-/** Compares kinds one at a time to avoid serializing thousands into one string. */
+/** Compares resources one at a time to avoid serializing thousands into one string. */
 function isSameResult(result: DiscoveryResult, previous: DiscoveryResult): boolean {
   return (
     result.resources.length === previous.resources.length &&

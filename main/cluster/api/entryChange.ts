@@ -13,7 +13,7 @@ const fieldsByPart: Readonly<Record<Exclude<EntryPart, 'other fields'>, readonly
     namespace: ['namespace'],
   }
 
-/** Returns the parts of the entry that differ, most significant first. */
+/** Returns the parts of a context's kubeconfig entry that differ, most significant first. */
 export function changedParts(before: SessionTarget, after: SessionTarget): readonly EntryPart[] {
   if (JSON.stringify(before) === JSON.stringify(after)) return []
   if (before.type !== 'kubeconfig' || after.type !== 'kubeconfig') return ['other fields']

@@ -104,7 +104,7 @@ export class Reviews {
     this.#markUsedAndSend()
   }
 
-  /** Whether the first review for a query is in flight. */
+  /** Whether the first review for a query is queued or in flight. */
   isPending(query: AuthorizationQuery): boolean {
     return this.#entries.get(keyOf(query))?.outcome.state === 'pending'
   }

@@ -11,7 +11,7 @@ export class ByteQueue implements AsyncIterable<Uint8Array> {
   #isEnded = false
   #changed = Promise.withResolvers<void>()
 
-  /** @param canDropUnread keep only the last 64 KB and never block the writer until a reader attaches */
+  /** @param canDropUnread until a reader attaches, keep only the last 64 KiB and never block the writer */
   constructor(canDropUnread = false) {
     this.#canDropUnread = canDropUnread
   }

@@ -19,7 +19,7 @@ import { attach, exec } from './exec.ts'
 let folder: string
 let server: TestServer
 let session: OpenedSession
-/** Messages from the client, as `channel:text`. */
+/** Client messages as `channel:text`. Channels: 0 stdin, 1 stdout, 2 stderr, 3 status, 4 resize, 255 close. */
 let received: string[]
 let protocol: string
 

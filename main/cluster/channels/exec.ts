@@ -19,7 +19,7 @@ const pods = { group: '', version: 'v1', resource: 'pods' }
 
 /**
  * Runs a command in a running container. Aborting `signal` closes the connection at any time.
- * @throws AppError if the command cannot start; errors reported after connecting reject `exit` instead
+ * @throws AppError if the command cannot start; errors reported after connecting reject `process.exit`
  */
 export function exec(
   session: ClusterSession,

@@ -50,6 +50,7 @@ async function open(...files: readonly string[]) {
     readOnlyNames: () => contexts().flatMap(({ isReadOnly, name }) => (isReadOnly ? [name] : [])),
     setReadOnly: (isOn: boolean) =>
       settings.change({
+        // The `protected*` settings keys store the read-only contexts.
         protectedIds: withReadOnly(settings.value.get().protectedIds, contexts()[0]!, isOn),
       }),
   }

@@ -94,6 +94,7 @@ test('qualifies an alias that equals another name, and ignores a blank alias', (
 })
 
 test('matches read-only patterns against the full name, whatever the alias', () => {
+  // `protectedContexts` holds the read-only patterns.
   const settings = { contextAliases: { 0: 'dev' }, protectedContexts: ['*prod'] }
   expect(buildEntries([eks('prod')], settings)).toMatchObject([{ name: eks('prod'), isReadOnly: true }])
 })
@@ -110,6 +111,7 @@ test.each([
 test('reassigns only the conflicting context when the user chooses a color', () => {
   const names = ['a', 'b', 'c', 'd']
   const [, b = 0, c, d] = buildEntries(names).map(({ color }) => color)
+  // `colours` is the key's spelling in the settings file.
   const after = buildEntries(names, { colours: { 0: b } }).map(({ color }) => color)
   expect(after).toEqual([b, expect.any(Number), c, d])
   expect(new Set(after).size).toBe(4)
@@ -153,6 +155,7 @@ test('keeps labels, initials and colors distinct, short and stable in 200 seeded
     expect(countDistinct(({ initials }) => initials)).toBe(inputs.length)
     expect(countDistinct(({ color }) => color)).toBe(Math.min(12, inputs.length))
     expect(Math.max(...entries.map(({ label }) => label.length))).toBeLessThanOrEqual(74)
+    // Adding a snapshot or opening a context must not change the existing entries.
     const withSnapshot = buildEntries([...inputs, { name: randomName(), origin: 'snapshot' }], {
       contextAliases,
       lastOpened: { 1: 5 },

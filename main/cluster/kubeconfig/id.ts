@@ -4,7 +4,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 /**
  * Builds a context ID from its file and name. The name can contain any character, so `%` and `#` are escaped
  * in the path and the first `#` is the separator.
- * @param occurrence 0 for the first context with that name in the file
+ * @param occurrence 0 for the first context with that name in the file; duplicates add `%00N` to the path
  */
 export function formatContextId(path: string, name: string, occurrence = 0): ContextId {
   const file = path.replaceAll('%', '%25').replaceAll('#', '%23')

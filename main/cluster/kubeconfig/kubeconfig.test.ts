@@ -417,6 +417,7 @@ test('applies settings to both kubeconfig and extra contexts', async () => {
   const defaultColor = findContext(kubeconfig, 'prod-eu').color
   expect(defaultColor).toBeGreaterThanOrEqual(0)
   expect(defaultColor).toBeLessThan(12)
+  // `protectedContexts` (read-only contexts) and `colours` are stored keys.
   settings.change({
     protectedContexts: ['prod-*', 'S?mple'],
     colours: { sample: 5 },

@@ -56,6 +56,7 @@ interface LoadedState {
   readonly files: readonly LoadedFile[]
   readonly contextsById: ReadonlyMap<string, JoinedContext>
   readonly entries: readonly ContextEntry[]
+  /** The `current-context` name if no such context exists, otherwise empty. */
   readonly missingCurrent: string
 }
 

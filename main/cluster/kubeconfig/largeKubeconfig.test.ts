@@ -54,6 +54,6 @@ test('loads 500 contexts from 20 files without blocking the event loop', async (
   kubeconfig.close()
   expect(contexts).toHaveLength(500)
   expect(contexts.every(({ problem }) => problem === undefined)).toBe(true)
-  // At least one tick per file. The benchmark measures their duration.
+  // Loading must yield to the event loop at least once per file.
   expect(ticks).toBeGreaterThan(20)
 })

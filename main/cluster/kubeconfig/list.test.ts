@@ -33,6 +33,7 @@ test('gives same-named contexts distinct colors regardless of order', () => {
 test('keeps user-chosen colors and derives the default color from the name', () => {
   const defaultColor = getColors([entry('a', 'team')]).get('a')
   expect(getColors([entry('a', 'team'), entry('b', 'other')]).get('a')).toBe(defaultColor)
+  // `colours` is the key's spelling in the settings file.
   const settings = { ...defaultSettings, colours: { b: 3 } }
   expect(getColors([entry('a', 'team'), entry('b', 'team')], settings)).toEqual(
     new Map([

@@ -5,7 +5,7 @@ import type { JoinedContext, LoadedFile } from './joinContexts.ts'
 import { assignTiles } from './tiles.ts'
 import { getSignInMethod } from './user.ts'
 
-/** Applies the user's settings to contexts of any origin. */
+/** Applies the user's settings to contexts. `colours` and `protected…` (read-only) are stored key names. */
 export function applyContextSettings(
   entries: readonly ContextEntry[],
   settings: Settings,

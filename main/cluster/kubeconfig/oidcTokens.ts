@@ -7,7 +7,7 @@ import { parseKubeconfig } from './parse.ts'
 import type { OidcProvider, OidcTokens } from './types.ts'
 import { readUser } from './user.ts'
 
-/** Disk space required for tokens that are longer than the current ones. */
+/** Extra disk space to require, in case the new tokens are longer. */
 const spareBytes = 65_536
 
 const pendingUpdates = new Set<Promise<unknown>>()
@@ -17,10 +17,7 @@ export async function tokenUpdatesSettled(): Promise<void> {
   await Promise.allSettled(pendingUpdates)
 }
 
-/**
- * Reads the tokens currently stored in the kubeconfig.
- * @throws AppError `loginNeeded`
- */
+/** Reads the tokens currently stored in the kubeconfig. @throws AppError `loginNeeded` */
 export async function readOidcTokens(provider: OidcProvider): Promise<OidcTokens> {
   try {
     return parseTokens(await readFile(provider.file), provider)
@@ -43,6 +40,7 @@ export async function updateOidcTokens(
   let isRefreshTokenUsed = false
   const update = withFileLock(file, options, async () => {
     const original = await readFile(file)
+    // Throws if the tokens cannot be edited in place.
     withTokens(original, provider, { idToken: 'trial-id', refreshToken: 'trial-refresh' })
     // Rewrite the file unchanged to detect a full disk, a bind mount or a chown failure early.
     await replaceFile(file, original, spareBytes)

@@ -111,6 +111,7 @@ test.each([
   ['a second document', `users: []\n---\n${secret}: x\n`],
 ])('keeps the error short and free of file content for %s', (_name, text) => {
   const { problem } = parseKubeconfig(text)
+  // Match the middle of the secret, to also catch a truncated copy.
   expect(problem?.message ?? 'none').not.toContain('nted-s3c')
   expect(JSON.stringify(problem ?? '').length).toBeLessThan(200)
 })

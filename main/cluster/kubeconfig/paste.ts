@@ -6,7 +6,7 @@ import { appError, errorMessage } from '#shared/errors/index.ts'
 import { parseKubeconfig } from './parse.ts'
 
 /**
- * Saves pasted text with owner-only permissions. The file name is a content hash, so repeats are idempotent.
+ * Saves pasted text with owner-only permissions. The file name is a content hash, to avoid duplicates.
  * @throws AppError `invalid` if the text is not a kubeconfig
  */
 export function savePastedKubeconfig(text: string, folder: string): void {

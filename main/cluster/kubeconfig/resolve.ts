@@ -40,7 +40,7 @@ function mergeImpersonation(
   throw appError('badConfig', 'Cannot impersonate a group or UID without a user. Add --as.')
 }
 
-/** The `cluster` of KUBERNETES_EXEC_INFO, as client.authentication.k8s.io/v1 defines it. */
+/** Adds the `cluster` of KUBERNETES_EXEC_INFO (client.authentication.k8s.io/v1) if the plugin needs it. */
 function withClusterInfo(authentication: Authentication, cluster: Cluster): Authentication {
   if (authentication.type !== 'exec' || !authentication.plugin.provideClusterInfo) return authentication
   const { ca, insecure, serverName } = cluster.tls

@@ -6,7 +6,7 @@ import { ownValue } from '#shared/kube/index.ts'
 const hues = 'blue orange purple green red orange blue purple green red green gray'.split(' ')
 
 /**
- * Assigns each context the initials and color of its icon tile. Considers all listed contexts, so that
+ * Assigns each context the initials and color of its icon. Considers all listed contexts, so that
  * opening or closing one does not change the others.
  */
 export function assignTiles(
@@ -46,10 +46,7 @@ export function assignTiles(
   return entries.map(entry => ({ ...entry, ...tiles.get(entry.id) }))
 }
 
-/**
- * Picks the least used color, preferring an unused hue, and increments its count. A hash of the name breaks
- * ties.
- */
+/** Picks the least used color and counts it. Prefers an unused hue, and breaks ties by hashing the name. */
 function pickColor(name: string, colorCounts: number[]): number {
   const min = Math.min(...colorCounts)
   // Once colors repeat, they are assigned in order.

@@ -55,11 +55,11 @@ export class FolderWatcher {
       const watcher = watch(folder, { persistent: false }, (_event, name) => {
         if (names.size === 0 || name === null || names.has(name)) this.#scheduleChange()
       })
-      // The folder may have been deleted. The reload will watch its parent instead.
+      // The folder may have been deleted. The next `watch` call falls back to an ancestor.
       watcher.on('error', () => this.#scheduleChange())
       this.#watches.set(folder, watcher)
     } catch {
-      // Watching can fail because of OS limits or permissions. The list then keeps its last state.
+      // Watching can fail because of OS limits or permissions. Changes in this folder then go undetected.
     }
   }
 

@@ -68,7 +68,7 @@ export class KindWatch<Summary> {
     this.#fallback?.update(this.#main.watch.phase.get())
   }
 
-  /** The main store, or one store per readable namespace while falling back. */
+  /** The primary store, or one store per readable namespace while falling back. */
   get stores(): readonly SummaryStore<Summary>[] {
     const handles = this.#fallbacks.length > 0 ? this.#fallbacks : this.#main === null ? [] : [this.#main]
     return handles.map(({ watch }) => watch.store)

@@ -62,7 +62,7 @@ export class LiveView implements KindWatchOptions {
     return input
   }
 
-  /** Watches a large kind until the view closes, storing one small value per object. */
+  /** Watches a kind until the view closes. Stores only a summary of each object, to save memory. */
   watchKind<Summary>(query: KindQuery<Summary>): KindWatch<Summary> {
     return this.register(new KindWatch(this, query))
   }

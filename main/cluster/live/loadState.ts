@@ -2,7 +2,7 @@ import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { Discovery, OverviewSource, SourcePhase } from '#shared/ipc/index.ts'
 import { type ObjectListState, parseApiVersion } from '#shared/kube/index.ts'
 
-/** How far a watch has loaded. `KindWatch` and `WatchSet` both derive their state from it. */
+/** The load state of a watch. `KindWatch` and `WatchSet` both derive their state from it. */
 type LoadState = Pick<OverviewSource, 'state'> & Partial<OverviewSource>
 
 export function loadStateOf(phase: SourcePhase, isSynced: boolean): LoadState {

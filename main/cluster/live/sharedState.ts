@@ -56,7 +56,7 @@ export function mapState<Update, From, To>(
   }
 }
 
-/** Creates one resource per context on first use, and closes it with the context's session. */
+/** Creates one instance per context on first use, and closes it with the context's session. */
 export function perSession<T extends { close(): void }>(
   create: (api: ApiClient) => T,
 ): (api: ApiClient) => T {

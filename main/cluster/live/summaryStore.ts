@@ -52,7 +52,7 @@ export class SummaryStore<Summary> implements WatchStore {
     return this.#counts
   }
 
-  /** The listener receives the key of the changed summary, or nothing when a list completes. */
+  /** The listener receives the key of the changed summary, or no key after `commit` or `clear`. */
   subscribe(listener: (key?: string) => void): Unsubscribe {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)

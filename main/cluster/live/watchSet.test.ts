@@ -46,6 +46,7 @@ it('falls back to readable namespaces, marks the result partial and recovers', (
 it('releases fallback watches with their query', () => {
   const { watchSet, watchedNamespaces } = createRestrictedCluster()
   watchSet.read({ info, allowPartial: true } as never)
+  // Each call keeps the watches that were read since the previous call.
   watchSet.releaseUnused()
   expect(watchedNamespaces.size).toBe(2)
   watchSet.releaseUnused()

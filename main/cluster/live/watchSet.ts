@@ -23,7 +23,7 @@ interface Entry {
   release(): void
 }
 
-/** The watches of one view. Each computation calls `read` as needed, then `releaseUnused`. */
+/** The watches of one view. On each update, the view calls `read` as needed, then `releaseUnused`. */
 export class WatchSet {
   readonly #api: ApiClient
   readonly #watches: Pick<Watches, 'objects'>

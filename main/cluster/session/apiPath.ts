@@ -49,9 +49,7 @@ export function parseApiPath(segments: readonly string[]): ApiPath | null {
   return { group: root === 'api' ? '' : first, resource, name, subresource: trailing.join('/') }
 }
 
-/**
- * Whether the path is an exec, attach, port-forward or proxy endpoint. Decodes it first, as the server does.
- */
+/** Whether the decoded path is an exec, attach, port-forward or proxy endpoint. True if it is malformed. */
 export function isConnectPath(path: string): boolean {
   const decoded = decodeUrlPart(path.split(/[?#]/)[0] ?? '')
   if (decoded === null) return true

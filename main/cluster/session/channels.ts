@@ -13,10 +13,7 @@ interface ChannelsOptions extends Omit<ConnectOptions, 'link' | 'closeSignal' | 
   readonly isReadOnly: () => boolean
 }
 
-/**
- * Opens a session's WebSocket channels. Closes them when the session closes, or the context changes or
- * becomes read-only.
- */
+/** Opens a session's WebSockets. Closes them if the context is closed, changed or made read-only. */
 export class Channels {
   readonly #options: ChannelsOptions
   readonly #unsubscribe: Unsubscribe
@@ -25,6 +22,7 @@ export class Channels {
   constructor(options: ChannelsOptions) {
     this.#options = options
     this.#unsubscribe = options.settings.value.subscribe(() => {
+      // `ProtectedContext` is the public error reason for a read-only context.
       if (options.isReadOnly()) this.#abortAll('invalid', 'ProtectedContext', 'The context is now read-only')
     })
   }

@@ -49,6 +49,7 @@ const execRequest: ChannelRequest = {
     ['command', '-c a&b'],
   ],
   protocols: ['v5.channel.k8s.io', 'v4.channel.k8s.io'],
+  // Errors report this description in their `resource` field.
   purpose: 'open a shell in pod x',
 }
 
@@ -246,6 +247,7 @@ describe('opening', () => {
 
   it('closes and rejects channels when the context becomes read-only', async () => {
     const channel = await session.connect(execRequest)
+    // `protectedIds` and `ProtectedContext` are the released names for read-only contexts.
     settings.change({ protectedIds: [session.context] })
     expect(session.isReadOnly).toBe(true)
     expect((await channel.closed).error).toMatchObject({ kind: 'invalid', reason: 'ProtectedContext' })

@@ -57,7 +57,7 @@ function acceptOnly(...tokens: readonly string[]): void {
     json(response, 401, { kind: 'Status' })
 }
 
-/** A plugin that records each run in the file `runs`, then runs a Node script. */
+/** Writes an exec plugin that records each run in the file `runs`, then runs `script`. Returns its config. */
 function plugin(script: string, overrides: Partial<ExecPlugin> = {}): Partial<ResolvedContext> {
   const prelude =
     "const fs = require('fs'), at = name => __dirname + '/' + name; fs.appendFileSync(at('runs'), 'run\\n')"

@@ -41,7 +41,7 @@ function staticCredential(authorization: string): Credential {
   }
 }
 
-/** Projected tokens are rotated in place. client-go rereads them every minute. */
+/** Projected tokens are rotated in place. This is half of client-go's one-minute interval. */
 const rereadIntervalMs = 30_000
 
 class TokenFileCredential implements Credential {

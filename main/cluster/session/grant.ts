@@ -12,7 +12,7 @@ export interface Grant {
 export interface Credential {
   /** @throws AppError `loginNeeded` or `badConfig` if credentials are unavailable */
   grant(): Promise<Grant>
-  /** Renews a rejected grant, even if it has not expired. Returns false if there is no newer one. */
+  /** Renews rejected credentials, even if they have not expired. Returns false if there are no newer ones. */
   renew(rejected: Grant): Promise<boolean>
   /** Whether new credentials are available without running a plugin or prompting the user. */
   hasChanged(rejected: Grant | null): Promise<boolean>

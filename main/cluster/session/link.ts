@@ -9,7 +9,7 @@ import { type CertificatePair, loadTls, type TlsHooks } from './tls.ts'
 import { createTransport, type TransportTarget } from './transport.ts'
 import type { SessionTarget } from './types.ts'
 
-/** The transport, base URL and credentials for one request attempt. */
+/** The dispatchers, base URL and credentials for one request attempt. */
 export interface Route {
   readonly dispatcher: Dispatcher
   /** Opens a new connection for each WebSocket, because a pooled one may have died silently. */
@@ -23,7 +23,7 @@ export interface Route {
 }
 
 /**
- * Separate pools for HTTP requests and WebSockets (`channels`). A replaced WebSocket pool is not closed: it
+ * Separate pools for HTTP requests and WebSockets. A replaced WebSocket pool is not closed: it
  * has no idle connections, its sockets may still work, and their heartbeats detect dead ones.
  */
 interface Pools {
@@ -33,7 +33,7 @@ interface Pools {
 
 type LinkOptions = CredentialOptions & TlsHooks
 
-/** Placeholder origin for socket requests. It is never resolved. */
+/** Placeholder origin for requests over a local socket. It is never resolved. */
 const socketOrigin = 'http://localhost'
 
 /** Certificate files can be rotated while in use. */

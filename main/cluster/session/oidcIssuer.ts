@@ -27,7 +27,7 @@ type Response = Pick<Dispatcher.ResponseData, 'statusCode' | 'headers'> & { read
 
 const timeoutMs = 30_000
 
-/** HTTP client for an OpenID Connect issuer. Every method throws AppError. */
+/** HTTP client for an OpenID Connect issuer. Failed requests throw an AppError. */
 export class OidcIssuer {
   readonly #context: ResolvedContext
   readonly #provider: OidcProvider

@@ -45,7 +45,7 @@ export function isReachable(send: Send): Promise<boolean> {
  */
 export async function readUserName(send: Send): Promise<string> {
   const response = await send({
-    // Not built with client-node: loading it here would delay the first rows of every connection.
+    // Built manually, because loading @kubernetes/client-node would delay the first list after connecting.
     method: 'POST',
     path: '/apis/authentication.k8s.io/v1/selfsubjectreviews',
     body: JSON.stringify({ apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' }),

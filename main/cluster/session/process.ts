@@ -39,7 +39,7 @@ export async function runProcess(options: ProcessOptions): Promise<ProcessOutcom
     return await waitForExit(start(options), options)
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
-    // Node's messages can quote arguments and environment values.
+    // Prefer the code, because Node's messages can quote arguments and environment values.
     return { type: 'failed', reason: code ?? message }
   }
 }

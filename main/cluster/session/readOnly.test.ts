@@ -74,6 +74,7 @@ const bodies = [
   ...[undefined, '', '{}', dryRunDeleteBody, '{"dryRun":["All"]}', '{"kind":"DeleteOptions","dryRun":[]}'],
   ...[dryRunDeleteBody.replace('}', ',"dryRun":[]}'), ` ${dryRunDeleteBody}`, '[]', '\u0000'],
 ]
+// In these lists, repeating an entry makes it more likely to be picked.
 const headers = [
   ...[undefined, undefined, undefined, {}, { 'if-none-match': 'x' }, { 'impersonate-user': 'u' }],
   ...[{ 'x-http-method-override': 'DELETE' }, { 'content-type': 'application/yaml' }],
@@ -95,7 +96,7 @@ const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'DELETE'] as const
 const resources = ['pods', 'serviceaccounts', 'services', 'virtualmachines', 'deployments']
 const subresources = ['status', 'scale', 'token', 'exec', 'eviction', 'binding', 'start', 'proxy', 'x%2Fexec']
 
-/** Half of the requests are near-valid dry runs that vary only in subresource and body. */
+/** Half of the requests have a well-formed path and `dryRun=All`. The others are fully random. */
 function randomRequest(random: () => number): ApiRequest {
   const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)] as T
   const isNearValid = random() < 0.5
@@ -162,11 +163,14 @@ it('sends each approved write unmodified and at most once, and none in a read-on
   ]
   const initialRequestCount = server.requests.length
   for (let count = 0; count < 6000; count++) {
+    // Make the context read-only for the remaining requests.
     if (count === 4000) settings.change({ protectedIds: [session.context] })
     const { consent: _consent, ...request } = randomRequest(random)
     const consent = consentTo(request, 'p')
+    // Half of the indexes are out of range, which leaves the request unmodified.
     const mutate = mutations[Math.floor(random() * mutations.length * 2)] ?? mutations[0]
     const attempt = { ...(mutate?.(request) ?? request), consent }
+    // The second attempt tries to reuse the consent.
     for (let i = 0; i < 2; i++) {
       const error = await session.request({ ...attempt }).then(
         response => response.dispose(),
@@ -212,6 +216,7 @@ it('opens only Pod exec, attach and port-forward channels, and none in a read-on
   ]
   let rejectedCount = 0
   for (let count = 0; count < 3000; count++) {
+    // Make the context read-only for the remaining requests.
     if (count === 2000) settings.change({ protectedIds: [session.context] })
     const nearValid = suffixes[Math.floor(random() * suffixes.length * 2)]
     const channelPath =

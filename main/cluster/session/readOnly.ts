@@ -1,7 +1,7 @@
 import { isReadOnlyContext } from '#main/cluster/kubeconfig/index.ts'
 import type { SessionOptions } from './options.ts'
 
-/** Whether the context is read-only according to the settings file as it is on disk now. */
+/** Rereads the settings file first. If it is unreadable (`writeBlock`), every context is read-only. */
 export function isReadOnly({ settings, entry, aliases }: SessionOptions): boolean {
   settings.refresh()
   if (settings.writeBlock !== null) return true

@@ -18,6 +18,7 @@ import type { ApiRequest } from './types.ts'
 const path = '/api/v1/namespaces/a/pods/b'
 const patch = { method: 'PATCH', path, body: '{}', purpose: 'patch' } as const
 const dryRun = { ...patch, query: { dryRun: 'All' } }
+/** Adds the single-use token that the session requires for a write. */
 const withConsent = (request: ApiRequest = patch): ApiRequest => ({
   ...request,
   consent: consentTo(request, 'test'),
@@ -100,6 +101,7 @@ test.each(retryableResponses)(
       status,
       headers,
       1,
+      // `protectedContexts` is the stored key for read-only contexts.
       () => void settings.change({ protectedContexts: ['*'] }),
     )
     await expect(session.request(withConsent())).rejects.toMatchObject({

@@ -7,7 +7,7 @@ import type { ApiRequest } from './types.ts'
 /** As in client-go's rest/with_retry.go. */
 const maxRetries = 10
 const maxRetriesWithoutHeader = 3
-/** A longer Retry-After is reported instead of waited for. */
+/** If Retry-After is longer than this, the request fails without a retry. */
 const maxDelayMs = 30_000
 
 /** Milliseconds to wait before sending a failed request again, or null if it must not be retried. */

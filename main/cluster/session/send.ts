@@ -76,7 +76,7 @@ function formatQuery({ query }: ApiRequest): string {
   return text === '' ? '' : `?${text}`
 }
 
-/** Reads and reviews have no side effects, so they are safe to retry. Approved writes are sent only once. */
+/** GETs and reviews (e.g. SubjectAccessReview) have no side effects. Approved writes are sent only once. */
 export function isSafeToRetry({ method, path, consent }: ApiRequest): boolean {
   if (consent !== undefined) return false
   return method === 'GET' || (method === 'POST' && isReview(path))

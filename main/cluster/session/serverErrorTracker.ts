@@ -9,15 +9,14 @@ const errorWindowMs = 30_000
 const recoveryMs = 15_000
 
 interface ErrorRecord {
-  /** Monotonic time, from `clock.elapsed()`. */
   readonly elapsedMs: number
   readonly timestamp: number
   readonly group: string
 }
 
 /**
- * Detects a reachable server that returns errors or throttles requests. Ignores isolated failures, and
- * failures limited to one API group, which are shown in the affected resource lists.
+ * Detects a reachable server that returns errors or throttles requests. Ignores isolated 5xx errors, and
+ * those limited to one non-core API group, which are shown in the affected resource lists.
  */
 export class ServerErrorTracker {
   readonly #clock: Clock

@@ -37,6 +37,7 @@ export function assertProxyAllowed(
   )
 }
 
+/** @param purpose describes the request, and is reported in the error's `resource` field */
 export function readOnlyProxyError(purpose: string): AppError {
   return new AppError({
     kind: 'invalid',

@@ -429,6 +429,7 @@ test('updates read-only mode and known namespaces when the settings change', asy
   expect([session.isReadOnly, session.knownNamespaces()]).toEqual([false, ['shop']])
   const added: (readonly string[])[] = []
   session.onKnownNamespacesChange(names => added.push(names))
+  // `protectedContexts` stores glob patterns for read-only contexts.
   settings.change({ protectedContexts: ['d?v'], namespaces: { [session.context]: ['a', 'shop'] } })
   expect([session.isReadOnly, session.knownNamespaces()]).toEqual([true, ['shop', 'a']])
   settings.change({ protectedContexts: [] })

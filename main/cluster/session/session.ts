@@ -47,6 +47,7 @@ export function openSession(options: SessionOptions): OpenedSession {
 class Session implements OpenedSession {
   readonly context: string
   readonly state: Observable<SessionState>
+  /** Incremented when the computer wakes from sleep and when the session becomes ready. */
   readonly wakeups = new Observable(0)
   readonly lastError = new Observable<AppErrorBody | null>(null)
   lastResponseAt = Number.NEGATIVE_INFINITY
@@ -136,6 +137,7 @@ class Session implements OpenedSession {
     return response
   }
 
+  /** Reports a skew of a minute or more. Ignores changes under 30 s and a missing Date header (NaN). */
   #measureClockSkew({ headers }: ApiResponse): void {
     const { clockSkew = 0, ...state } = this.state.get()
     const skew = Date.parse(headers.date ?? '') - this.#options.clock.now()
@@ -148,7 +150,7 @@ class Session implements OpenedSession {
     return this.#runIfOpen(request, () => this.#channels.connect(request, this.#link))
   }
 
-  /** Runs a request if the session is usable, and updates the session state if it fails. */
+  /** Runs a request if the session is usable. An error's `resource` field describes the failed request. */
   async #runIfOpen<T>({ purpose }: Pick<ApiRequest, 'purpose'>, work: () => Promise<T>): Promise<T> {
     const { phase, reason } = this.state.get()
     if (phase === 'closed') throw this.#notOpenError(purpose)

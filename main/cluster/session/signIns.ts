@@ -16,10 +16,10 @@ interface PluginRun extends Pick<ProcessOptions, 'command' | 'args' | 'env' | 's
 export type PluginOutcome = ProcessOutcome & { readonly stderr: string }
 
 const maxOutputLength = 16_000
-/** Ctrl+C goes to both the plugin and this process, which can see the plugin exit before its own signal. */
+/** On Ctrl+C the plugin may exit before this process gets SIGINT, so wait before reporting a failure. */
 const interruptGraceMs = 500
 
-/** Runs exec plugins and connects them to the user, in the window or in the terminal. */
+/** Runs exec plugins and relays their prompts and input through the app window or the terminal. */
 export class SignIns {
   readonly running = new Observable<readonly RunningSignIn[]>([])
   readonly #controls = new Map<number, { send(line: string): void; cancel(): void }>()

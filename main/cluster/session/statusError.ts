@@ -10,7 +10,7 @@ export interface ErrorResponse {
 
 /**
  * Converts a non-2xx response to an AppError, using its Status object if it has one.
- * @param purpose the operation, e.g. `list pods in namespace shop`
+ * @param purpose the operation, e.g. `list pods in namespace shop`; reported in the error's `resource` field
  */
 export function statusError(response: ErrorResponse, context: string, purpose: string): AppError {
   const status = parseStatus(response.text)

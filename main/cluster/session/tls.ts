@@ -20,7 +20,7 @@ export type TrustOptions = Pick<
 >
 
 export interface TlsHooks {
-  /** Called with the connection's certificates on each handshake. */
+  /** Called with the connection's certificates at setup, and on each verified handshake. */
   readonly onCertificates?: ((certificates: ConnectionCertificates) => void) | undefined
   /** Logs a problem with the local machine's configuration. */
   readonly warn: (message: string) => void

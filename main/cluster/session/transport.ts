@@ -16,7 +16,7 @@ export interface TransportTarget {
 
 export const userAgent = `gatehouse (${process.platform})`
 
-/** Go's limit. Cookies from an authenticating proxy can exceed Node's 16 KiB. */
+/** Matches Go's net/http limit. Cookies from an authenticating proxy can exceed Node's 16 KiB. */
 const maxHeaderSize = 10 * 1024 * 1024
 const connectTimeoutMs = 10_000
 /** Below the idle time after which API servers and load balancers close a connection. */

@@ -10,7 +10,7 @@ import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
 import { json, type PemPair, singleContext, TestCa, TestServer } from '#test/support/session/index.ts'
 import { getTrustOptions, trustExtraCas } from './trust.ts'
 
-/** Only Linux takes the system's CAs from SSL_CERT_FILE. */
+/** Only Linux reads the system's CAs from SSL_CERT_FILE. */
 const linuxTest = test.runIf(process.platform === 'linux')
 const folder = mkdtempSync(path.join(tmpdir(), 'trust-'))
 /** A corporate CA in the system trust store. */

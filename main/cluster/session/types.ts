@@ -37,13 +37,11 @@ export interface ApiRequest {
   readonly signal?: AbortSignal
   /** Describes the request in errors, e.g. `list pods in namespace shop`. */
   readonly purpose: string
-  /**
-   * Idle timeout in milliseconds. Defaults to 70,000. Use null for watches, which detect stalls themselves.
-   */
+  /** Defaults to 70 seconds. Use null for watches, which detect stalls themselves. */
   readonly idleTimeout?: number | null
   /** `wait` (the default) retries as `retry.ts` describes. `fail` is for callers that retry themselves. */
   readonly whenThrottled?: 'wait' | 'fail'
-  /** Stops further retries without aborting a write in flight. The last response is thrown. */
+  /** Stops further retries without aborting a write in flight. The request fails with its last error. */
   readonly retrySignal?: AbortSignal
   /** Marks a Prometheus read through the Service proxy. See `serviceProxy.ts` for the allowed paths. */
   readonly proxyTarget?: 'prometheus'

@@ -53,9 +53,7 @@ const allowedDeleteOptions = new Set([
   'propagationPolicy',
 ])
 
-/**
- * Whether the body is unambiguously a dry run: canonically serialized, with no unknown or duplicate fields.
- */
+/** Whether the body is unambiguously a dry run: canonical JSON with no unknown or duplicate fields. */
 function isDryRunDeletion(body: ApiRequest['body']): boolean {
   if (typeof body !== 'string') return false
   try {
@@ -145,6 +143,7 @@ export function assertChannelAllowed({ path, query, purpose }: ChannelRequest, i
   })
 }
 
+/** @param purpose the blocked action, as a verb phrase */
 export function readOnlyContextError(purpose: string): AppError {
   return new AppError({
     kind: 'invalid',

@@ -27,7 +27,7 @@ export async function detectMissedEvents(check: Connection, clock: Clock): Promi
       return true
     }
   } catch {
-    // A failed check is not evidence of a problem with the watch.
+    // A failed probe is not evidence of a problem with the watch.
     return false
   } finally {
     timer.cancel()

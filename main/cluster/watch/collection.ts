@@ -28,7 +28,7 @@ import {
 import type { StoreFactory, WatchStore, WatchTarget } from './types.ts'
 
 const pageSize = 500
-/** Stall timeouts for streaming lists. The shorter one applies until the first list succeeds. */
+/** Stall timeouts for streaming lists. The shorter one applies until a streaming list has succeeded. */
 const firstStreamTimeoutMs = 1200
 const streamTimeoutMs = 5000
 /** Doubles after each timeout, for slow servers. */
@@ -59,7 +59,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   #connection: Connection | null = null
   #openedAt: number | null = null
   #itemCount = 0
-  /** The version to watch from; empty while there is no complete list. */
+  /** The resourceVersion to watch from; empty while there is no complete list. */
   version = ''
   lastByteAt = 0
   #needsVersionCheck = false

@@ -94,7 +94,7 @@ function headerTimeoutError(request: ApiRequest, timeoutMs: number, session: Clu
     reason: headerTimeoutReason,
     message: `The API server did not respond within ${Math.round(timeoutMs / 1000)} seconds.`,
     context: session.context,
-    resource: request.purpose,
+    resource: request.purpose, // The attempted action, such as "watch pods".
   }
 }
 

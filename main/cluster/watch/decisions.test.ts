@@ -28,6 +28,11 @@ const failed = (kind: AppErrorKind, status?: number, overrides?: Partial<AppErro
   type: 'failed',
   error: error(kind, status, overrides),
 })
+/**
+ * Formats a decision as "next step, status update, wait type". The step `stream` is a streaming list and
+ * `pages` a paginated list. `keep` leaves the status unchanged. `pause` waits for Retry-After, and `hold`
+ * waits for a periodic recheck.
+ */
 const summarize = ({ step, status, wait }: Decision) => `${step}, ${status.type}, ${wait.type}`
 
 test.each([

@@ -13,9 +13,9 @@ export type Outcome =
   | { readonly type: 'ended' }
   /** The connection of a live watch broke. */
   | { readonly type: 'disconnected'; readonly error: AppErrorBody }
-  /** The connection is open, but neither it nor the server responds. */
+  /** The connection is open but receives no data, and the server is not responding. */
   | { readonly type: 'stalled'; readonly error: AppErrorBody }
-  /** Restart the watch from the same version. */
+  /** The client closed the watch to restart it from the same resourceVersion. */
   | { readonly type: 'renewed' }
   /** The machine resumed from sleep or the session reconnected, so retry now. */
   | { readonly type: 'woken' }
@@ -30,7 +30,6 @@ export interface ReflectorState {
   readonly canWatch: boolean
   /** False once the server has rejected `sendInitialEvents`. */
   readonly canStream: boolean
-  /** True when there is a version to watch from. */
   readonly hasVersion: boolean
   /** Consecutive failures. */
   readonly failures: number

@@ -169,7 +169,7 @@ export class Decoder {
     const item = toItem(value.metadata, [], null)
     if (item === null) return null
     const object = {
-      // Also spread first, so that apiVersion and kind are printed first.
+      // Spread twice: first to put apiVersion and kind at the top, then to override the values.
       ...this.#getTypeMeta(value),
       ...value,
       ...this.#getTypeMeta(value),

@@ -5,14 +5,14 @@ import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 
 /** A watched or polled collection. */
 export interface MonitoredStream {
-  /** When its watch last received data, by `Clock.elapsed`. */
+  /** When the watch last received data, in milliseconds on the monotonic clock. */
   readonly lastByteAt: number
   readonly isWatching: boolean
   /** True if no view displays the collection. Foreground watches are checked first. */
   readonly isBackground: boolean
   /** Checks whether the watch has missed an event. Returns `silent` if the request times out. */
   check(timeoutMs: number): Promise<'alive' | 'silent'>
-  /** Called when this watch stops responding, or with `lostAt` when the whole server does. */
+  /** Called when this watch stops responding, or with `lostAt` (epoch ms) when the whole server does. */
   onStall(error: AppErrorBody, lostAt?: number): void
 }
 

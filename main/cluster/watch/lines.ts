@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer'
 
-/** No real watch event is this long, so the stream is invalid. */
+/** Thrown when a line exceeds the size limit. No real watch event does, so the stream is invalid. */
 export class LineTooLong extends Error {
   constructor(limit: number) {
     super(`a line is longer than ${limit} bytes`)
@@ -43,7 +43,7 @@ export class LineSplitter {
     if (start < bytes.length) this.#append(bytes.subarray(start))
   }
 
-  /** Returns the bytes after the last newline. */
+  /** Removes and returns the bytes after the last newline. */
   rest(): Buffer {
     return this.#complete(Buffer.alloc(0))
   }

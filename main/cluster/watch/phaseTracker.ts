@@ -81,7 +81,7 @@ export class PhaseTracker {
     this.#setStale(error, null)
   }
 
-  /** @param retryAt when the next step starts, or null if unknown */
+  /** @param retryAt when the next attempt starts, or null if unknown */
   apply(update: StatusUpdate, retryAt: number | null): void {
     switch (update.type) {
       case 'keep':

@@ -16,7 +16,7 @@ import { describeTarget } from './target.ts'
 import type { StoreFactory, WatchStore, WatchTarget } from './types.ts'
 import { WakeSignal } from './wakeSignal.ts'
 
-/** A request this recent was sent after the wake-up, so it is not restarted. */
+/** A wake-up, such as a system resume, restarts requests unless they are younger than this. */
 const minInterruptAgeMs = 200
 /** A repeated failure is logged again if the watch was stable for this long in between. */
 const logRepeatAfterMs = 30_000
@@ -126,7 +126,7 @@ export class Reflector {
           continue
         }
       }
-      // Supported verbs and permissions may have changed during a long wait.
+      // Verbs and permissions may have changed during a `hold`, the wait for a forbidden or missing kind.
       state = this.#initialState()
       step = getFirstStep(state)
     }

@@ -49,7 +49,7 @@ export function countRequest(options: RequestOptions): ApiRequest {
   }
 }
 
-/** A watch that resumes from a version. */
+/** A watch that resumes from a resourceVersion. */
 export function watchRequest(options: RequestOptions, version: string, timeoutSeconds: number): ApiRequest {
   return collectionRequest(options, 'watch', {
     allowWatchBookmarks: true,
@@ -58,7 +58,7 @@ export function watchRequest(options: RequestOptions, version: string, timeoutSe
   })
 }
 
-/** A one-second watch from a version. It ends normally, so its connection can be reused. */
+/** A one-second watch from a resourceVersion. It ends normally, so its connection can be reused. */
 export function checkRequest(options: RequestOptions, version: string): ApiRequest {
   return collectionRequest(options, 'watch', {
     includeObject: options.format === 'table' ? 'None' : undefined,
@@ -84,7 +84,7 @@ export function nameSelector(name: string): string {
   return `metadata.name=${name.replace(/[\\,=]/g, '\\$&')}`
 }
 
-/** A minimal list that fails if the server has not reached the version. */
+/** A minimal list that fails if the server has not reached the resourceVersion. */
 export function versionCheckRequest(options: RequestOptions, version: string): ApiRequest {
   const { query, ...request } = countRequest(options)
   return { ...request, query: { ...query, resourceVersion: version, resourceVersionMatch: 'NotOlderThan' } }

@@ -62,7 +62,7 @@ export interface ReceivedItem {
   readonly namespace: string
   readonly name: string
   readonly uid: string
-  readonly version: string
+  readonly version: string // metadata.resourceVersion
   /** Milliseconds since the epoch; 0 when unknown. */
   readonly created: number
   readonly deleting: boolean

@@ -5,6 +5,7 @@ import { accessRequest, identityOfSubject, userSubject } from '#shared/rbac/subj
 import { computeAccessEffects } from './changes.ts'
 
 const ada = userSubject('ada')
+/** Returns a Role and RoleBinding that give ada one permission in the namespace shop. */
 const grant = (verb: string, resource: string) =>
   createMinimalGrant(ada, accessRequest(verb, resource, 'shop')) as [KubeObject, KubeObject]
 const [role, binding] = grant('get', 'secrets')

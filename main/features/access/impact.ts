@@ -29,7 +29,7 @@ const pendingImpact: Impact = {
   assumptions: [],
 }
 
-/** The permissions that a plan grants and revokes. Null if it changes no role or binding. */
+/** Streams the permissions that a plan grants and revokes. Returns null if no role or binding changes. */
 export function watchAccessImpact(
   { contexts, watches, clock, sourcesFor, fromSnapshot }: AccessDependencies,
   planned: PlannedChanges,

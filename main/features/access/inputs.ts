@@ -20,7 +20,7 @@ export interface AccessDependencies extends ViewDependencies {
 
 export interface Rbac {
   readonly notes: readonly SourceNote[]
-  /** Keeps its identity until a role or binding changes. */
+  /** The same array instance until a role or binding changes. */
   readonly objects: readonly KubeObject[]
   readonly model: AccessModel
   /** Roles and bindings that could not be fully evaluated. */

@@ -109,6 +109,7 @@ describe('query scope', () => {
   const queryWhoCan = (verb: string, resource: string, namespace: string, name = '') =>
     whoCan(createInput(objects, { query: { verb, resource, namespace, name } }))
 
+  // An empty namespace means access in any namespace, and `*` means cluster-wide access.
   it.each([
     ['delete', 'namespaces', '', '', 'global local other'],
     ['delete', 'namespaces', 'shop', '', 'global local'],

@@ -49,6 +49,7 @@ export function buildRequests(
   const verbs = [...new Set(query.verb.split(',').map(verb => verb.trim()))].filter(Boolean)
   const requests = verbs.map((verb): ScopedRequest => {
     const scope = isUrl ? 'cluster' : scopeOf({ ...target, verb }, info)
+    // The scope `self` is for Namespace objects, which are authorized in their own namespace.
     const fixedNamespace =
       scope === 'cluster' ? '' : scope === 'self' && target.name !== '' ? target.name : null
     return {
@@ -108,10 +109,7 @@ export function resolveIdentity({ query, self }: AccessQueryInput): Subject | nu
 
 export const noSubjectMessage = 'Choose a subject. The current user is unknown in this context.'
 
-/**
- * Whether the subject is a Kubernetes component. Being in a default binding is not enough, since those can be
- * edited.
- */
+/** Whether the subject is a Kubernetes component. Checks names, because default bindings can be edited. */
 export function isSystemComponent({ kind, name, namespace }: RbacSubject): boolean {
   if (kind === 'ServiceAccount') return namespace === 'kube-system' && name !== 'default'
   return /^system:(?!anonymous$|(un)?authenticated$|serviceaccounts)/.test(name)

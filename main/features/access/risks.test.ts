@@ -41,6 +41,7 @@ const rbac = { notes: [], gaps: [], objects, model: new AccessModel(objects) }
 
 async function getEscalationSteps(pods: ObjectListState, reader = new RiskReader(watchOptions, true)) {
   const sources = { readKind: (_group, kind) => (kind === 'Pod' ? pods : emptyList) } as Sources
+  // The first read starts the search, and the second returns its result.
   reader.read(sources, rbac)
   await new Promise(setImmediate)
   const { result } = reader.read(sources, rbac)

@@ -69,8 +69,8 @@ export function listPermissions(
 }
 
 /**
- * A rules review does not report each rule's scope. Querying the nonexistent namespace `*` yields only the
- * cluster-wide rules.
+ * A SelfSubjectRulesReview does not report each rule's scope, so the nonexistent namespace `*` is queried to
+ * find the cluster-wide rules. Returns an error message on failure, or null while loading.
  */
 function listOwnPermissions(
   { query, reviews }: AccessQueryInput,

@@ -14,7 +14,7 @@ const formatRole = ({ ref, role }: Binding): string =>
 const hasRole = (model: AccessModel, identity: Subject, { ref, role }: Binding): boolean =>
   model.bindingsOf(identity, ref.namespace).some(binding => rbacLabel(binding.role) === rbacLabel(role))
 
-/** Returns a cause for each subject of `bindings` that does not have the same role in `other`. */
+/** Returns an entry for each subject of `bindings` that does not have the same role in `model`. */
 function findSubjectsWithoutRole(other: AccessModel, bindings: readonly Binding[]): readonly ImpactCause[] {
   const pairs = bindings.flatMap(binding =>
     binding.subjects

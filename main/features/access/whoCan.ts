@@ -69,7 +69,7 @@ function groupScopes(
   return [...scopes.values()]
 }
 
-/** Explains which RoleBindings count for a cluster-scoped resource. */
+/** Explains which bindings apply to a cluster-scoped resource. Scope `self` is a request for a Namespace. */
 function getScopeNotes({ query, request, requests }: AccessQueryInput): readonly string[] {
   const clusterVerbs = requests.filter(({ scope }) => scope === 'cluster').map(item => item.request.verb)
   const isMixed = clusterVerbs.length > 0 && clusterVerbs.length < requests.length

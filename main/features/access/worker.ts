@@ -6,7 +6,7 @@ import { computeAccessEffects } from './changes.ts'
 
 export type EscalationJob = {
   objects: readonly KubeObject[]
-  uses: ServiceAccountUsages
+  uses: ServiceAccountUsages // The Pods and token Secrets that use ServiceAccounts.
   minorVersion: number | null
 }
 

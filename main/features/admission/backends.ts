@@ -1,4 +1,4 @@
-/** Conversion webhooks and aggregated APIs. */
+/** Lists the CRD conversion webhooks and aggregated API servers that the API server calls. */
 
 import type { Sources } from '#main/cluster/live/index.ts'
 import {

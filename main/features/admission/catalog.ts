@@ -51,6 +51,7 @@ export function readCatalog(
     getFindings()?.webhooks,
   )
   const hasMetrics = (getFindings()?.metrics.state ?? 'notRead') !== 'notRead'
+  // Webhook health comes from metrics, so webhooks count as loading until those are read.
   const sourceNotes = hasMetrics ? notes : [...notes, { kind: 'Webhook', state: 'loading' } as const]
   return {
     ...buildPolicyCatalog(snapshot.namespaces, [withEnginePolicies(nativeCatalog, cluster, sourceNotes)]),

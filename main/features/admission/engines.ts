@@ -4,7 +4,7 @@ import { getEngineResources, readEngines } from '#shared/admission/engines/engin
 import type { EngineState } from '#shared/admission/engines/model.ts'
 import { type ObjectListState, type ObjectQuery, type SourceNote, toSourceNote } from '#shared/kube/index.ts'
 
-/** Kyverno's and Gatekeeper's objects, and the state of each kind. Reads nothing if neither is installed. */
+/** Reads Kyverno and Gatekeeper objects, if installed. `notes` holds the load state of each kind. */
 export function readEngineSnapshot(sources: Sources): {
   readonly state: EngineState
   readonly notes: readonly SourceNote[]

@@ -6,7 +6,7 @@ import { toAuditedObject } from '#shared/policy/audit/auditor.ts'
 import type { OwnerResolver } from '#shared/policy/audit/owners.ts'
 import type { AuditedObject } from '#shared/policy/audit/types.ts'
 
-/** Kinds whose results are attributed to their controller, mapped to their API group. */
+/** Kinds whose audit results are attributed to their controller, mapped to their API group. */
 const ownedKinds = new Map(Object.entries({ Pod: '', ReplicaSet: 'apps', Job: 'batch' }))
 const loadTimeoutMs = 10_000
 
@@ -25,7 +25,7 @@ const lastOwners = new WeakMap<AuditedObject, AuditedObject>()
 type OwnerIndexOptions = Omit<KindWatchOptions, 'onChange'> &
   Readonly<{ clock: Clock; onChange?: () => void }>
 
-/** Finds top-level owners. An object whose kind cannot be listed is its own owner. */
+/** Finds owners up to two levels up (Pod, ReplicaSet, Deployment). Falls back to the object itself. */
 export class OwnerIndex {
   readonly #options: OwnerIndexOptions
   readonly #kindWatches = new Map<string, KindWatch<string>>()

@@ -3,6 +3,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { toSnapshotSources } from './snapshotSources.ts'
 
 export interface SnapshotChecks {
+  /** Whether the context is a snapshot instead of a live cluster. */
   readonly fromSnapshot: (context: ContextId) => boolean
   /** Flags data that may be missing from a snapshot. Returns a live cluster's sources unchanged. */
   readonly sourcesFor: (context: ContextId, sources: Sources) => Sources

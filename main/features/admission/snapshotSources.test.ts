@@ -8,6 +8,7 @@ import { readWebhooks } from './webhooks.ts'
 
 const timestamp = '2026-01-01T00:00:00Z'
 
+/** An empty `created` omits creationTimestamp, which makes it a manifest instead of an exported object. */
 function object(
   kind: string,
   name: string,
@@ -179,6 +180,7 @@ test.each([
   const { policies, bindings } = readPolicies(toSnapshotSources(fakeSnapshot(...objects)))
   const problems = [...policies, ...bindings].flatMap(entry => entry.problems)
   expect(problems.map(({ id, severity }) => `${severity} ${id}`)).toContain(expected)
+  // Data that is absent from a snapshot must not be described as a permission problem.
   for (const problem of problems)
     if (problem.id === 'unchecked') expect(problem.detail).not.toMatch(/You may/)
 })

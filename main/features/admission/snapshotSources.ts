@@ -94,6 +94,7 @@ function toCompleteSnapshotSources(sources: Sources): Sources {
   }
 }
 
+/** Whether the Namespace is a placeholder, created because other objects in the snapshot refer to it. */
 function isInferred(namespace: KubeObject): boolean {
   return textAt(namespace, 'status', 'phase') === notInSnapshot
 }
@@ -111,9 +112,7 @@ function withoutSelectors({ info, namespace = '' }: LiveQuery): LiveQuery {
   return { info, namespace, format: 'metadata' }
 }
 
-/**
- * Drops inferred namespaces, whose labels are unknown. A list without kube-system is treated as incomplete.
- */
+/** Keeps only exported namespaces. Without kube-system the list is incomplete, so it counts as unreadable. */
 function toCompleteNamespaceList(list: ObjectListState): ObjectListState {
   if (list.state !== 'known') return list
   if (list.partial !== undefined) return { state: 'unreadable', error: list.partial }

@@ -10,16 +10,14 @@ import type { Traces } from './trace/handlers.ts'
 import { createQuery } from './trace/request.ts'
 
 const noTrace: StalledTrace = { denial: '', matches: [] }
-/**
- * Maps finalizers to the kube-system ServiceAccount that removes them. Others default to the garbage
- * collector.
- */
+/** The kube-system ServiceAccount that removes each finalizer. The default is the garbage collector. */
 const controllersByFinalizer: ReadonlyMap<string, string> = new Map([
   ['batch.kubernetes.io/job-tracking', 'job-controller'],
   ['kubernetes.io/pvc-protection', 'pvc-protection-controller'],
   ['kubernetes.io/pv-protection', 'pv-protection-controller'],
 ])
 
+/** Traces a request that a controller may be stuck on: creating a Pod, or removing finalizers. */
 export function traceStalledRequest(
   traces: Traces,
   api: ApiClient,

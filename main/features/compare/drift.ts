@@ -74,7 +74,7 @@ export class DriftRun extends ComparisonRun<Drift> {
         kind: '',
         ref: null,
         title: error.file,
-        state: 'unread' as const,
+        state: 'unread' as const, // The document could not be parsed.
       })),
     ].map((row, index): DriftRow => ({ index, changes: 0, fields: [], message: '', ...row }))
     const counts = { ...this.state.counts }

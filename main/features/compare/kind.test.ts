@@ -19,5 +19,6 @@ it('stops listing once the size limit is exceeded', async () => {
   )
   await run.start()
   expect(run.take()).toMatchObject({ phase: 'failed', error: { reason: 'TooMany' } })
+  // Each page is 1 MB, so listing must stop well before the last of the 300 pages.
   expect(pageCount).toBeLessThan(140)
 })

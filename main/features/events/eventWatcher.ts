@@ -32,6 +32,7 @@ export class EventWatcher {
     this.#startFallbackIfNeeded()
   }
 
+  /** The load status of the API that supplies the events. */
   source(): OverviewSource {
     const core = this.#core.source()
     const fallback = this.#fallback?.source()
@@ -45,7 +46,7 @@ export class EventWatcher {
     return [...core, ...this.#fallback.summaries.filter(({ id }) => !coreIds.has(id))]
   }
 
-  /** The number of events dropped because of the size limit. */
+  /** The number of core `v1` events dropped because of the size limit. */
   get omitted(): number {
     return this.#core.stores.reduce((sum, store) => sum + store.omittedCount, 0)
   }

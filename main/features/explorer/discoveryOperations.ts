@@ -22,7 +22,7 @@ const verbs: readonly (readonly [verb: string, ApiMethod, ApiAction, isCollectio
 
 const connectSubresources = new Set(['attach', 'exec', 'portforward', 'proxy'])
 
-/** Derives a kind's operations from discovery, with the standard parameters from the API reference. */
+/** Derives a resource's operations from discovery, with the standard parameters from the API reference. */
 export function getDiscoveredOperations(info: ResourceInfo): readonly ApiOperation[] {
   const root = getApiRoot(info)
   const collectionPath = info.namespaced

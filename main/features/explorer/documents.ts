@@ -40,7 +40,7 @@ export class ApiDocuments {
     return this.#catalog
   }
 
-  /** @throws AppError `gone` */
+  /** @throws AppError `gone` if the server has no such operation */
   async operation(id: string): Promise<ApiOperation> {
     // A deep link can request an operation before the first discovery has finished.
     if (this.#api.discovery.get().readAt === 0) await this.#api.refreshDiscovery()

@@ -12,7 +12,7 @@ const maxDepth = 64
 
 /**
  * Masks every Secret in a value, including those nested in lists, tables and watch events.
- * @param isSecret treat objects without a `kind`, such as list items, as Secrets
+ * @param inSecretResponse treat objects without a `kind`, such as list items, as Secrets
  */
 export function maskSecretsDeep(value: unknown, mask: Mask, isSecret: boolean, depth = 0): unknown {
   if (depth > maxDepth) return '(nested too deeply to show)'

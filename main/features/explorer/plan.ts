@@ -62,7 +62,7 @@ function resolveTarget(request: BuiltRequest, api: ApiClient): Pick<PlannedReque
   const { group, version, resource } = operation
   const info = resource === '' ? null : api.find({ group, version, resource })
   const { namespace = '', name = '' } = pathValues(request)
-  // A POST may create an object with a generated name, and a connect does not modify its target.
+  // A POST may create an object with a generated name, and a CONNECT does not modify its target.
   const isSingleObject =
     info !== null && name !== '' && operation.action !== 'connect' && operation.method !== 'POST'
   const ref = isSingleObject ? { resource: { group, version, resource }, namespace, name } : null

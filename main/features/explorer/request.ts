@@ -16,6 +16,7 @@ export interface BuiltRequest {
   /** Empty if there is no body. */
   readonly contentType: string
   readonly body: string | Uint8Array | null
+  /** How to send it: a direct `read`, a `stream`, a WebSocket `channel`, or a `plan` to confirm. */
   readonly route: CallRoute
   readonly problems: RequestPreview['problems']
 }

@@ -13,6 +13,7 @@ export interface SchemaNode {
   readonly schema: Fields
   /** The schema before resolving references. Its description, default and extensions take precedence. */
   readonly rawSchema: Fields
+  /** The name of the referenced schema; empty for an inline schema. */
   readonly reference: string
   /** Names of the schemas referenced between the root and this node. */
   readonly ancestors: readonly string[]
@@ -56,7 +57,7 @@ export function childrenOf(kindSchema: KindSchema, node: SchemaNode): readonly S
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
-/** Returns the node at `path`, or null. The `[]` and `{}` steps for lists and maps are optional. */
+/** Returns the node at `path`, or null. The `[]` and `{}` segments for lists and maps are optional. */
 export function nodeAt(kindSchema: KindSchema, path: readonly string[]): SchemaNode | null {
   let node = rootNode(kindSchema)
   for (const step of path) {

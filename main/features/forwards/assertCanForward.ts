@@ -2,7 +2,7 @@ import { AppError } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** @throws AppError if the context is a snapshot, the sample cluster or read-only */
+/** @throws AppError if the context is a snapshot, the sample cluster or read-only (`ProtectedContext`) */
 export function assertCanForward(entry: ContextEntry | null, context: ContextId): void {
   const message = entry && getBlockReason(entry)
   if (message === null) return

@@ -18,7 +18,7 @@ export interface ConnectionsOptions {
   readonly onInternalError: (error: unknown) => void
 }
 
-/** A failed Pod may have just been deleted, so try others before giving up. */
+/** A connection may fail because its Pod was just deleted, so try other Pods before giving up. */
 const maxPodAttempts = 3
 const retryableErrorKinds: ReadonlySet<AppErrorBody['kind']> = new Set(['gone', 'serverFault', 'unreachable'])
 

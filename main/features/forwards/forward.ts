@@ -47,7 +47,7 @@ export class RunningForward {
   #pod: Candidate | null = null
   /** UID of the last selected Pod, kept even while no Pod is ready. */
   #lastPodUid = ''
-  #podSwitches = -1 // Selecting the first Pod is not a switch.
+  #podSwitches = -1 // Selecting the first Pod is not a change.
   #isClosed = false
 
   constructor(options: ForwardOptions) {

@@ -67,7 +67,7 @@ function bind(server: Server, address: string, port: number): Promise<number> {
 
 async function toListenError(error: unknown, { address, port, describeForwardOnPort }: ListenOptions) {
   const code = (error as NodeJS.ErrnoException).code
-  const resource = `listen on ${address}:${port}`
+  const resource = `listen on ${address}:${port}` // An AppError's `resource` describes the failed action.
   switch (code) {
     case 'EADDRINUSE': {
       const owner = describeForwardOnPort(port) ?? (await findPortOwner(port)) ?? 'another program'

@@ -16,7 +16,7 @@ export function getForwardPhase(
   switch (watchStatus.state) {
     case 'reading':
       return { phase: 'starting' }
-    case 'lost':
+    case 'lost': // The Pods cannot be listed.
       return { phase: 'failed', reason: watchStatus.reason }
     case 'stale':
       return { phase: pod === null ? 'waiting' : 'open', reason: watchStatus.reason }

@@ -27,7 +27,7 @@ async function createSocketPair(): Promise<readonly [Socket, Socket]> {
   return [clientSide, serverSide]
 }
 
-/** Connects a client to a fake Pod. Timers run 100 times faster. */
+/** Connects client ↔ local ↔ remote ↔ pod, piping the middle pair. Timers run 100 times faster. */
 async function setUp() {
   const clock = new TestClock(100)
   const [client, local] = await createSocketPair()

@@ -40,6 +40,7 @@ const service = target('Service', {
   ],
 })
 
+// `asked` is the requested port name or number (a stored settings key), and `remote` is the container port.
 it("lists container and sidecar ports from a workload's template", () => {
   expect(
     getDeclaredPorts(workload, null).map(port => [port.asked, port.remote, port.protocol, port.container]),

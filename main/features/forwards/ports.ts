@@ -6,7 +6,7 @@ import { guessScheme } from './scheme.ts'
 import { type Target, targetName } from './target.ts'
 
 export interface DeclaredPort {
-  /** The port name or number by which the user requests the port. */
+  /** The requested port name or number. The field name matches the key in saved forwards. */
   readonly asked: string
   /** The container port, or 0 if it cannot be resolved without a Pod. */
   readonly remote: number

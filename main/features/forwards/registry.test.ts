@@ -19,6 +19,7 @@ import {
 import { ForwardRegistry } from './registry.ts'
 
 const ref = { resource: { group: '', version: 'v1', resource: 'pods' }, namespace: 'a', name: 'web' }
+// `asked` is the requested remote port. Local port 0 selects a free port.
 const request = { ref, address: '127.0.0.1', ports: [{ asked: '80', local: 0 }] } as const
 const pod = {
   apiVersion: 'v1',

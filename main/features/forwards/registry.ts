@@ -282,7 +282,7 @@ function notStartedError(): AppError {
 function readOnlyError(name: string): AppErrorBody {
   return {
     kind: 'invalid',
-    reason: 'ProtectedContext',
+    reason: 'ProtectedContext', // The error code for a read-only context.
     message: `The port forward stopped because ${name} is now read-only.`,
   }
 }

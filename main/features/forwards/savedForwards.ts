@@ -13,6 +13,7 @@ export function toSavedForward({ id, context, ref, kind, address, ports }: Forwa
     kind,
     ref: toRef(ref.resource, ref.namespace, ref.name),
     address: address === '::1' || address === '0.0.0.0' ? address : '127.0.0.1',
+    // `asked` is the stored key for the requested port number or name.
     ports: ports.map(({ asked, local, remote, scheme }) => ({ asked, local, remote, scheme })),
   }
 }

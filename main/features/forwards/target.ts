@@ -76,7 +76,7 @@ function noPodsError(api: ApiClient, ref: ObjectRef, message: string): AppError 
   return new AppError({ kind: 'invalid', reason: 'NoPods', context: api.context, resource, message })
 }
 
-/** The collection that contains the target's Pods, or their EndpointSlices. */
+/** Returns what to watch: the target's Pods, or their EndpointSlices. */
 export function podCollection({ pods, ref }: Target): WatchTarget {
   const resource = { group: '', version: 'v1', resource: 'pods' }
   const all = { resource, namespace: ref.namespace, labelSelector: '', fieldSelector: '' }

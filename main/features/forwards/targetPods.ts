@@ -12,7 +12,7 @@ export type PodWatchStatus =
   /** `stale`: the Pod list may be out of date. `lost`: the Pods cannot be listed. */
   | { readonly state: 'stale' | 'lost'; readonly reason: AppErrorBody }
 
-/** Watches a target's Pods until closed. */
+/** Watches the Pods that a port forward can connect to, either directly or through EndpointSlices. */
 export class TargetPods {
   readonly #target: Target
   readonly #watch: ObjectWatch

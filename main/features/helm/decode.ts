@@ -14,7 +14,7 @@ export interface StoredRelease {
 
 /**
  * Error messages never quote the content, which can hold credentials.
- * @throws AppError if the release is absent, corrupt or too large
+ * @throws AppError if the release is absent, corrupt or too large (reason `TooMuch`)
  */
 export function decodeRelease({ kind, name, data }: StoredRelease): Fields {
   const invalid = (reason: string, detail: string): AppError =>

@@ -42,7 +42,7 @@ function formatPendingRemedy({ namespace, name, status }: Release): string {
   return `Upgrades fail while the release has this status. If Helm is no longer running, run: helm ${command} ${name} -n ${namespace}`
 }
 
-/** @param served null for a snapshot, which does not show which versions the cluster serves */
+/** Why an upgrade would fail, or an empty string. `served` is null for a snapshot, whose APIs are unknown. */
 export function findUpgradeBlocker(release: Release, served: ServedResources | null): string {
   if (/^(pending|uninstalling)/.test(release.status)) return formatPendingRemedy(release)
   if (served === null || release.status === 'uninstalled') return ''

@@ -2,7 +2,7 @@ import { manifestLimits } from '#shared/manifest/limits.ts'
 
 /** Limits on the memory used by one revision. Documented in docs/helm.md. */
 export const releaseLimits = {
-  /** In bytes. The API server limits a Secret to 1 MiB, so only a snapshot can exceed this. */
+  /** The API server limits a Secret to 1 MiB, so only a snapshot can exceed this. */
   stored: 4_000_000,
   decompressed: 32_000_000,
   /** Applied separately to the release JSON and the manifest YAML. */

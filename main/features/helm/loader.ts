@@ -14,7 +14,7 @@ const transientErrors: readonly AppErrorBody['kind'][] = [
   'loginNeeded',
 ]
 
-/** Loads values in the background for a live view, a few at a time, and again when their version changes. */
+/** Loads values in the background with limited concurrency, and reloads one when its version changes. */
 export class Loader<Value> {
   readonly #clock: Clock
   readonly #results = new Map<string, LoadResult<Value>>()
@@ -36,7 +36,7 @@ export class Loader<Value> {
     for (const timer of this.#retries) timer.cancel()
   }
 
-  /** The latest result, which can be that of the previous version while the new one loads. */
+  /** Starts loading if `version` is new. Returns the previous result until that load finishes. */
   read(key: string, version: string, load: LoadFn<Value>): LoadResult<Value> | undefined {
     if (this.#versions.get(key) !== version) {
       this.#versions.set(key, version)

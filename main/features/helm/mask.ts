@@ -1,4 +1,4 @@
-/** Hides values and Secret data. Keys stay visible, and a diff still shows which of them changed. */
+/** Hides Helm values and Secret data. Keys stay visible, and a diff still shows which of them changed. */
 import { at, type Fields, isEqual, isMapping, listOf, textAt } from '#shared/kube/index.ts'
 
 export const hiddenText = '(hidden)'

@@ -33,7 +33,7 @@ export function getReleaseDetails(release: Fields): HelmDetails {
   }
 }
 
-/** Reads two lines of the document, because parsing every manifest would slow down the release list. */
+/** Finds apiVersion and kind by regex, because parsing every manifest would slow down the release list. */
 function extractApi(document: string): readonly string[] {
   const apiVersion = /^apiVersion: +["']?([\w./-]{1,317})/m.exec(document)?.[1]
   const kind = /^kind: +["']?(\w{1,63})/m.exec(document)?.[1]
@@ -77,9 +77,7 @@ const parseManifests = (release: Fields): readonly [manifest: ManifestObjects, h
   parseManifestObjects(joinHookManifests(release)),
 ]
 
-/**
- * Masks all values if a document cannot be parsed, because it could be a Secret that contains any of them.
- */
+/** Masks all values if a document cannot be parsed, since it could be a Secret containing any of them. */
 const createMask = (parts: readonly ManifestObjects[]): Mask =>
   parts.some(({ invalidDocuments }) => invalidDocuments > 0)
     ? maskValues
@@ -112,10 +110,7 @@ function diffEntry(title: string, before: unknown, after: unknown, mask: Mask): 
   return [{ title, change: 'changed', rows: diffLines(compare(mask(before), mask(after, before))) }]
 }
 
-/**
- * Indexes objects and hooks by group, kind, namespace and name, so that an API version bump shows as a
- * change.
- */
+/** Indexes objects and hooks by group, kind, namespace and name, so a new API version shows as a change. */
 function indexObjects(release: Fields): {
   readonly byKey: ReadonlyMap<string, { readonly title: string; readonly object: KubeObject }>
   readonly parts: readonly ManifestObjects[]
@@ -136,7 +131,7 @@ function indexObjects(release: Fields): {
   }
 }
 
-/** `before` is empty to show a first revision as added. */
+/** For a first revision, pass an empty `before`, so that everything is shown as added. */
 export function diffReleases(before: Fields, after: Fields, reveal: boolean): HelmDiff {
   const maskUnlessRevealed = (mask: Mask): Mask => (reveal ? value => value : mask)
   const diffValues = (title: string, read: (release: Fields) => Fields): readonly HelmChange[] => {

@@ -1,4 +1,4 @@
-/** The objects of a revision with their health and drift. Watches metadata, and reads an object when it changes. */
+/** Streams the health and drift of a Helm revision's objects. Refetches an object when its metadata changes. */
 
 import { LiveView, type Sources } from '#main/cluster/live/index.ts'
 import type { HelmResource, HelmResources, StreamSource } from '#shared/ipc/index.ts'

@@ -1,4 +1,4 @@
-/** The release list and a release's history: watches metadata only, then decodes the revisions that it shows. */
+/** Lists Helm releases and their history. Watches only metadata, and decodes only the listed revisions. */
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { LiveView, type Sources } from '#main/cluster/live/index.ts'
@@ -73,7 +73,7 @@ interface Query {
   readonly namespace?: string
   /** Selects every revision of this release, instead of the latest revision of every release. */
   readonly name?: string
-  /** Revisions with another status are not downloaded. */
+  /** Revisions that fail this filter are not downloaded. */
   readonly hasStatus?: (status: string) => boolean
 }
 

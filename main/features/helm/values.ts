@@ -30,7 +30,7 @@ export function createValueMask(secretValues: readonly string[]): Mask {
         (isSecret || isSecretName(key) ? maskValues : mask)(field, at(previous, key)),
       )
     }
-    // A list with text is hidden as a whole, because it can be a command line such as [--pin, 1234].
+    // A list with any string is masked as a whole: it can be a command line such as [--pin, 1234].
     if (Array.isArray(value) && value.every(item => typeof item !== 'string'))
       return value.map((item, index) => mask(item, listOf(previous)[index]))
     const isSafe =

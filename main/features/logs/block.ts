@@ -7,7 +7,7 @@ export const blockBytes = 256 * 1024
 /** Per-entry overhead: end offset, source, prefix length and level code. */
 export const entryBytes = 4 + 4 + 1 + 1
 
-/** The level code reserved for markers. */
+/** The level code reserved for markers, the notices that Gatehouse inserts between log lines. */
 export const markCode = 255
 
 /** Returns 0 for no level, otherwise the 1-based index in `logLevels`. */

@@ -7,19 +7,19 @@ import { type LineStore, maxLineBytes } from './lineStore.ts'
 
 /** Display limit per line, in UTF-16 code units. `logs.line` returns the full line. */
 const maxLineLength = 4000
-/** Once a frame exceeds this length, further lines are truncated to `shortLineLength`. */
+/** Text limit per frame (one update sent to the UI). Further lines are truncated to `shortLineLength`. */
 const maxFrameLength = 300_000
 const shortLineLength = 400
 /** Bytes of long lines to parse per frame. The rest is deferred to the next frame. */
 const parseBytesPerFrame = 512 * 1024
 
 export interface EntryOptions {
+  /** Whether the line is shown only as context around a match, as with `grep -C`. */
   readonly isContext: boolean
   /** Whether an entry matches the search. Null if there is no search. */
   readonly isMatch: ((seq: number, visibleText: string) => boolean) | null
 }
 
-/** Cached rendering of a line. */
 interface RenderedLine {
   readonly visible: PlainLine
   /** The limit that `visible` was truncated to. */

@@ -91,7 +91,7 @@ export class Follower {
     }
   }
 
-  /** Updates the container's state. `record` is null if the Pod was deleted. */
+  /** Updates the container's state. `container` is null if the Pod was deleted. */
   update(record: ContainerRecord | null, uid: string): void {
     if (record !== null && uid !== this.#uid) this.#uid = uid
     this.#record = record
@@ -120,7 +120,7 @@ export class Follower {
     }
   }
 
-  /** Returns null if the container will never start. */
+  /** Returns null if the container will never start. `container.run` is the latest run's restart count. */
   async #waitForStart(): Promise<Run | null> {
     for (;;) {
       const record = this.#record

@@ -22,7 +22,7 @@ export interface Logs {
 /** Handlers for the `logs.*` methods. A session lives as long as its stream. */
 export function createLogs({ random = Math.random, limits = storeLimits, ...options }: LogsOptions): Logs {
   const sessions = new Map<string, LogSession>()
-  // Logs use a shorter time slice, because rendering runs in the same event loop iteration.
+  // Logs yield after only 4 ms, because rendering runs in the same event loop iteration.
   const slicer = new Slicer(4)
   const dependencies = { ...options, random, limits, slicer }
   const getSession = (id: string): LogSession => {

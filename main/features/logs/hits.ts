@@ -7,7 +7,7 @@ import type { LineStore } from './lineStore.ts'
 import { NumberList } from './numberList.ts'
 import type { Selection } from './selection.ts'
 
-/** Finds search matches in a selection incrementally, yielding to the event loop. */
+/** Finds search matches in the filtered log lines incrementally, yielding to the event loop. */
 export class SearchHits {
   readonly #store: LineStore
   readonly #selection: Selection
@@ -16,7 +16,7 @@ export class SearchHits {
   readonly #onChange: () => void
   /** Sequence numbers of the matching entries. */
   readonly #hits = new NumberList()
-  /** Entries below this number have been searched. */
+  /** Entries below this sequence number have been searched. */
   #position = 0
   #isRunning = false
   #isClosed = false
@@ -100,7 +100,7 @@ export class SearchHits {
       const seq = this.#selection.at(index)
       const block = this.#store.block(seq)
       this.#position = seq + 1
-      // Context lines do not count as matches.
+      // Inline notices (marks) and context lines do not count as matches.
       const isLine = block.code(seq) !== markCode && !this.#selection.isContext(index)
       const bytes = block.text(seq)
       if (isLine && this.#matcher(toSearchText(bytes))) this.#hits.push(seq)

@@ -8,8 +8,8 @@ const initialSampleSize = 200
 const maxTrackedKeys = 1000
 const maxTopKeys = 50
 const maxKeyLength = 200
+/** Only keys are needed, so values are truncated to one character. */
 const parseLimits = { maxFields: 100, maxLength: 1, maxTotal: 100_000 }
-/** Longer lines are not sampled. */
 const maxLineBytes = 32 * 1024
 
 /** Samples JSON log lines to find their most common keys. */

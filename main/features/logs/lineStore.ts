@@ -18,8 +18,8 @@ type MarkContent = Pick<LogMark, 'source' | 'text' | 'tone'>
 const allSources = 0xffffffff
 
 /**
- * A bounded buffer of log entries in arrival order. When full, it evicts the oldest block. Lines and markers
- * share one sequence of numbers, which are never reused.
+ * A bounded buffer of log lines and markers (notices such as a container restart) in arrival order. When full,
+ * it evicts the oldest block. Each entry has a sequence number that is never reused.
  */
 export class LineStore {
   readonly #limits: StoreLimits

@@ -86,7 +86,7 @@ export function describeTermination(termination: Termination | null): string {
   return termination.exitCode === 0 ? `exited${reason}` : `exited with code ${termination.exitCode}${reason}`
 }
 
-/** @param missedRuns runs that started and ended while the connection was down */
+/** @param missedInstances container instances that started and ended while the connection was down */
 export function restartMessage(
   { container }: ContainerRef,
   termination: Termination | null,

@@ -12,7 +12,7 @@ export interface Termination {
 export interface ContainerRecord {
   readonly name: string
   readonly kind: LogSource['kind']
-  /** The restart count, or null if the container has not started. */
+  /** Null if the container has not started. */
   readonly run: number | null
   readonly isRunning: boolean
   /** Whether the kubelet restarts the container after it exits. */

@@ -27,8 +27,8 @@ export type ReadLogResult =
   | { readonly type: 'ended' }
   /** The request failed before any data was read. */
   | { readonly type: 'refused'; readonly error: AppErrorBody }
-  | { readonly type: 'lost'; readonly error: AppErrorBody }
-  | { readonly type: 'closed' }
+  | { readonly type: 'lost'; readonly error: AppErrorBody } // The stream failed midway.
+  | { readonly type: 'closed' } // The caller aborted.
 
 const podResource = { group: '', version: 'v1', resource: 'pods' }
 

@@ -12,8 +12,8 @@ interface Bucket {
 
 /**
  * Deduplicates lines after a reconnect, using hashes of the last two seconds of lines. The API server
- * truncates `sinceTime` to whole seconds, and stdout and stderr can be slightly out of order, so the follower
- * re-requests one extra second. Identical lines are matched by count.
+ * truncates `sinceTime` to whole seconds, and stdout and stderr can be slightly out of order, so a reconnect
+ * requests one extra second. Identical lines are matched by count.
  */
 export class SeenLines {
   #last: Bucket | null = null
@@ -93,7 +93,6 @@ export class SeenLines {
     return !this.#hasOverlap
   }
 
-  /** Returns and clears the pending warning. */
   takeWarning(): string {
     const warning = this.#warning
     this.#warning = ''

@@ -7,7 +7,7 @@ import { toSearchText } from './decodeLine.ts'
 import type { LineStore } from './lineStore.ts'
 import { NumberList } from './numberList.ts'
 
-/** The entries that pass a filter, computed incrementally. */
+/** The log entries that pass a filter, computed incrementally. */
 export interface Selection {
   /** Number of selected entries that are still buffered. */
   readonly length: number

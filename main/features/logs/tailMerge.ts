@@ -69,7 +69,7 @@ export class TailMerge {
     this.#wake()
   }
 
-  /** Emits lines in timestamp order until an input runs empty. */
+  /** Emits up to 200 lines in timestamp order, stopping when an input runs empty. */
   #emitBatch(inputs: readonly Input[]): void {
     for (let count = 0; count < 200; count++) {
       let earliest: Input | null = null

@@ -20,7 +20,7 @@ export interface TargetPodsOptions {
   readonly onChange: () => void
 }
 
-/** Watches the Pods of a log target, including changes to the owner's selector. */
+/** Watches the Pods whose logs are shown. If an owner selects them, also watches its selector. */
 export class TargetPods {
   readonly #target: LogTarget
   readonly #options: TargetPodsOptions

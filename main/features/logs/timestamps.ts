@@ -20,6 +20,7 @@ export class TimestampParser {
 
   /** Parses the kubelet's RFC 3339 prefix, such as `2026-01-02T03:04:05.123Z`. The fraction is optional. */
   read(bytes: Uint8Array): LineTime {
+    // Check the `-`, `T` and `:` separators.
     if (bytes.length < 21 || bytes[4] !== 0x2d || bytes[10] !== 0x54 || bytes[13] !== 0x3a) return noTimestamp
     const dayKey =
       parseDigits(bytes, 0, 4) * 1e6 + parseDigits(bytes, 5, 2) * 1e4 + parseDigits(bytes, 8, 2) * 100

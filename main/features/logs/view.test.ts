@@ -15,7 +15,7 @@ const emptyFilter: LogFilter = {
   levels: [],
   fields: [],
   hidden: [],
-  around: 0,
+  around: 0, // Context lines around each match.
 }
 const viewOptions = (overrides: Partial<LogView> = {}, filter: Partial<LogFilter> = {}): LogView => ({
   window: { start: 'end', count: 10 },

@@ -11,7 +11,7 @@ export type ViewFrame = Pick<
   'start' | 'entries' | 'total' | 'pending' | 'hitCount' | 'pausedLines'
 >
 
-/** A window onto the filtered lines of a store. Pausing freezes its end. */
+/** A window onto the filtered lines of a store. While paused, it excludes new lines. */
 export class LinesView {
   readonly #store: LineStore
   readonly #slicer: Slicer

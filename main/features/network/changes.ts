@@ -1,4 +1,4 @@
-/** Computes which connections a plan would allow or block. Runs in the network worker. */
+/** Computes which connections the planned object changes would allow or block. Runs in the network worker. */
 
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
@@ -14,7 +14,7 @@ import { getIncompleteReasons } from './queries.ts'
 
 export type PlannedChange = PlannedChanges['changes'][number]
 
-/** An effect whose examples are not yet resolved to resources. */
+/** An `ImpactEffect` whose example objects are identified by kind, before their API resource is looked up. */
 export interface NetworkEffect extends Omit<ImpactEffect, 'causes'> {
   readonly causes: readonly (Omit<ImpactCause, 'examples'> & { readonly examples: readonly NetworkRef[] })[]
 }

@@ -1,7 +1,4 @@
-/**
- * Network reachability. The main process watches the inputs, and each stream has a worker that owns the
- * model.
- */
+/** Network reachability. The main process watches the cluster, and a worker per stream runs queries. */
 import type { HandlersOf, NetworkResult } from '#shared/ipc/index.ts'
 import { type NetworkOptions, openNetworkStream } from './session.ts'
 

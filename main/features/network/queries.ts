@@ -66,6 +66,7 @@ export function getIncompleteReasons({ policies, unevaluated }: NetworkModel): r
   ]
 }
 
+/** Like `findTargets` and `runListQuery`, returns an error message as a string. */
 function runCheckQuery(
   model: NetworkModel,
   { from, to, port }: Query['check'],
@@ -83,6 +84,7 @@ function runCheckQuery(
   return { verdict: 'unknown', paths: result.paths.map(path => ({ ...path, verdict: 'unknown', ports: [] })) }
 }
 
+/** Expands one cell of the namespace matrix. Each resulting cell is an index into `outcomes`. */
 function buildWorkloadMatrix(model: NetworkModel, cell: Query['cell'], isComplete: boolean): WorkloadMatrix {
   const [sources = [], targets = []] = [cell.from, cell.to].map((namespace): readonly Peer[] =>
     namespace === ''

@@ -9,7 +9,7 @@ import { NetworkReader, type NetworkSnapshot } from './inputs.ts'
 export type NetworkRequest = NetworkQuery | { readonly changes: readonly PlannedChange[] }
 
 export interface NetworkJob {
-  /** Null if the worker has the current inputs. */
+  /** Null if the worker already has the current inputs, so that they are not copied again. */
   readonly inputs: NetworkSnapshot | null
   readonly query: NetworkRequest
 }

@@ -41,8 +41,7 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
       targets,
       operation,
     )),
-    // `origins` has the keys of the targets to retry. It is empty for drains and collection deletes, which
-    // re-plan all targets.
+    // `retryKeys` is empty for drains and collection deletes, which re-plan all targets.
     replan: (origins, retrySignal) =>
       buildPlanRequest(
         context,
@@ -74,6 +73,7 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
     'operations.deletionPreview': async ({ context, targets, propagation }, signal) => {
       const ctx = createContext(context, getCommonResource(context, targets), signal)
       const { found } = await readTargets(ctx, targets)
+      // A grace period of -1 means the object's default.
       const preview = await previewDeletion(ctx, found, { propagation, grace: -1 })
       return {
         ...preview,

@@ -13,6 +13,7 @@ import { type OperationContext, operationError, requireOperation, type Target } 
 /** The total size of all values. Source: MaxSecretSize in kubernetes/pkg/apis/core. */
 const maxDataBytes = 1024 * 1024
 
+/** New values by key. Null removes the key. */
 type Changes = Readonly<Record<string, Uint8Array | null>>
 
 /**
@@ -149,9 +150,7 @@ function toBase64(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64')
 }
 
-/**
- * Finds Pods that use a ConfigMap or Secret, either at container start or through an auto-updating volume.
- */
+/** Finds Pods that read a ConfigMap or Secret at container start, or through an auto-updating volume. */
 export async function findConsumerPods(
   ctx: OperationContext,
   targets: readonly Target[],

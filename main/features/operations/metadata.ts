@@ -18,7 +18,7 @@ import { type OperationContext, operationError, type Target } from './targets.ts
 type MetadataOperation = Extract<Operation, { readonly type: 'labels' | 'annotations' }>
 type Changes = Readonly<Record<string, string | null>>
 
-/** The total size of an object's annotations. Source: apimachinery, pkg/api/validation/objectmeta.go. */
+/** Limit for all annotations of an object. Source: apimachinery, pkg/api/validation/objectmeta.go. */
 const maxAnnotationBytes = 256 * 1024
 
 /** Patches individual labels or annotations, preserving concurrent changes to other keys. */

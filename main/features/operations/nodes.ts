@@ -52,7 +52,7 @@ export const planTaints: Planner<'taints'> = async (ctx, targets, operation) => 
     const after = applyTaintChanges(before, operation)
     if (JSON.stringify(after) === JSON.stringify(before))
       throw operationError('NothingToDo', `${name} already has these taints.`)
-    // The patch replaces the whole list, and controllers can add taints at any time.
+    // The patch replaces the whole list, so resourceVersion guards against taints added in the meantime.
     const buildPatch = (node: KubeObject) => {
       const taints = applyTaintChanges(listAt(node, 'spec', 'taints'), operation)
       return {
@@ -113,10 +113,7 @@ async function describeTaintEvictions(
   return [createConsequence(evicted.length === 0 && !isIncomplete ? 'info' : 'danger', text, evicted)]
 }
 
-/**
- * Whether the Pod tolerates the taint indefinitely. Source: ToleratesTaint in k8s.io/api,
- * core/v1/toleration.go.
- */
+/** Ignores time-limited tolerations. Source: ToleratesTaint in k8s.io/api, core/v1/toleration.go. */
 export function tolerates(pod: unknown, { key, value, effect }: Taint): boolean {
   return listAt(pod, 'spec', 'tolerations').some(toleration => {
     const operator = textAt(toleration, 'operator') || 'Equal'

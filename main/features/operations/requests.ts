@@ -118,7 +118,7 @@ export function formatTitle(verb: string, info: ResourceInfo, refs: readonly Obj
   return `${verb} ${subject}`
 }
 
-/** The maximum number of objects listed in a consequence. */
+/** The maximum number of objects listed in a consequence (a side effect shown with the plan). */
 const maxListedObjects = 200
 
 export function createConsequence(

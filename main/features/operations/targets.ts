@@ -57,7 +57,7 @@ export function operationError(reason: string, message: string): AppError {
   return new AppError({ kind: 'invalid', reason, message })
 }
 
-/** Returns the references of all targets, including missing ones. */
+/** Returns the references of all targets, including those that could not be read. */
 export function refsOf({ found, missing }: Targets) {
   return [...found, ...missing].map(({ ref }) => ref)
 }

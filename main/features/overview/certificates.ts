@@ -59,6 +59,7 @@ export function summarizeCertificates(inputs: CertificateInputs): ControlPlane['
   }
 }
 
+/** Why the serving certificate is unknown (`plain` means plain HTTP), or an empty string if it is known. */
 function getConnectionStatus(tls: ConnectionCertificates | null): ControlPlane['certificates']['connection'] {
   if (tls === null || tls.verification === 'plain') return 'plain'
   if (tls.server !== null) return ''

@@ -14,7 +14,7 @@ export interface ControlPlaneOptions {
   readonly decode: BundleDecoder
   /** The certificates of a context's connection. Null for the sample cluster and snapshots. */
   readonly getCertificates: (context: ContextId) => ConnectionCertificates | null
-  /** The newest timestamp in a snapshot, in milliseconds since the epoch. Null for a cluster. */
+  /** The newest timestamp in a snapshot, in milliseconds since the epoch. Null for other contexts. */
   readonly takenAt: (context: ContextId) => number | null
 }
 

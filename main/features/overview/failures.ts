@@ -49,7 +49,7 @@ function getHealthFailures(reports: readonly HealthReport[]): readonly Failure[]
   ]
 }
 
-/** The admission checks cover the CA bundles of APIServices and conversion webhooks. */
+/** Omits the CA bundles of APIServices and conversion webhooks, which the admission checks cover. */
 const certificateNames: Partial<Record<ClusterCertificate['location'], string>> = {
   server: 'API server certificate',
   client: 'Your client certificate',

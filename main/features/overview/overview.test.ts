@@ -41,7 +41,7 @@ interface FakeWatch {
   isSynced: boolean
 }
 
-/** Fake watches that the test feeds by hand. */
+/** Fake watches whose events are emitted by the test. Keyed by `<resource>` or `<resource> <namespace>`. */
 class ManualWatches implements Pick<Watches, 'share'> {
   readonly open = new Map<string, FakeWatch>()
 

@@ -13,7 +13,6 @@ type SkipReason = Pick<SkippedResource, 'code' | 'reason'>
 const maxParallelLists = 6
 export const maxIndexedObjects = 250_000
 
-/** The state of one refresh. */
 interface Refresh {
   readonly controller: AbortController
   readonly pending: Set<ResourceInfo>

@@ -18,7 +18,7 @@ export interface Ranking {
 }
 
 interface Candidate {
-  readonly match: number
+  readonly match: number // An index into `matchTypes`. Lower is better, and 0 is an exact match.
   readonly sourceOrder: number
   readonly context: ContextId
   readonly group: EntryGroup

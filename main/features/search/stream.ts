@@ -23,7 +23,7 @@ interface Source {
   lease: IndexLease | null
 }
 
-/** The delay between results while lists arrive. */
+/** The minimum interval between result updates while resources are loading. */
 const throttleMs = 60
 
 /** One search session, such as an open palette. It reads only contexts that are already open. */

@@ -39,7 +39,7 @@ export function createTerminals({ contexts, clock, onInternalError }: TerminalsO
     handlers: {
       'terminals.list': (_params, notify) => observeState(registry.list, notify),
       'terminals.open': async ({ context, target, isTty, ...size }) => {
-        getWritableApi(context, 'open a terminal in a container')
+        getWritableApi(context, 'open a terminal in a container') // Throws if read-only.
         const getApi = () => contexts.get(context)
         const source =
           target.kind === 'shell'
@@ -63,7 +63,7 @@ export function createTerminals({ contexts, clock, onInternalError }: TerminalsO
       },
       'terminals.reopen': async ({ id, ...size }) => {
         const terminal = registry.get(id)
-        getWritableApi(terminal.terminal.context, 'open a terminal in a container')
+        getWritableApi(terminal.terminal.context, 'open a terminal in a container') // Throws if read-only.
         terminal.reopen(size)
         return null
       },

@@ -3,10 +3,10 @@ import type { StreamSource, TerminalOutput } from '#shared/ipc/index.ts'
 
 const initialCapacity = 64 * 1024
 const maxChunkBytes = 64 * 1024
-/** Infrequent readers, such as hidden pages, get larger chunks so they do not slow the process. */
+/** Infrequent readers, such as hidden tabs, get larger chunks so that they do not slow down writers. */
 const slowReaderChunkBytes = 512 * 1024
 const slowReaderThresholdMs = 500
-/** A reader that is idle for this long stops blocking the process, since its page may be frozen. */
+/** A reader that is idle for this long stops blocking writers, since its tab may be frozen. */
 const readerTimeoutMs = 5000
 
 interface Reader {
@@ -43,7 +43,7 @@ export class OutputRing {
     return Math.max(0, this.#end - this.#buffer.byteLength)
   }
 
-  /** Overwrites the oldest bytes, first waiting for active readers to consume them. */
+  /** Appends output. Waits for active readers to consume any bytes that it would overwrite. */
   async push(bytes: Uint8Array): Promise<void> {
     const chunkBytes = Math.min(maxChunkBytes, this.#capacity)
     for (let offset = 0; offset < bytes.byteLength; offset += chunkBytes) {

@@ -110,7 +110,7 @@ export function restartsOf(pod: Pod, name: string): number {
   return statusOf(pod, name)?.restartCount ?? 0
 }
 
-/** Returns the exit code of the run with the given restart count, or null if it is not known yet. */
+/** Returns the exit code of the container instance with this restart count, or null if not known yet. */
 export function exitCodeOf(pod: Pod, name: string, restarts: number): number | null {
   const status = statusOf(pod, name)
   if (status === undefined) return null

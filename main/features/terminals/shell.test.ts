@@ -8,6 +8,7 @@ import { getShellCommands, isNotFoundCode, parseShellMarker } from './shell.ts'
 const folder = mkdtempSync(join(tmpdir(), 'shells-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
+// With a TTY, the launcher script first prints a marker: an escape sequence that names the chosen shell.
 describe.skipIf(process.platform === 'win32')('shell launcher', () => {
   it.each([
     { installed: ['bash', 'ash'], best: 'bash' },

@@ -1,7 +1,7 @@
 /** In order of preference. */
 const linuxShells = ['bash', 'ash', 'sh']
 
-/** An OSC sequence that the launcher prints to identify the shell. xterm does not display it. */
+/** An OSC sequence that the `sh -c` script below prints to identify the shell. xterm does not display it. */
 const markerPattern = /^\u001b\]7777;([a-z]+)\u0007/
 
 /**

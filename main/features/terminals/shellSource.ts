@@ -93,7 +93,7 @@ function noShellError({ container, podName }: ShellSearch, shells: string): AppE
 interface PeekedProcess {
   /** The first output chunk, or null if the process ended without output. */
   readonly first: Uint8Array | null
-  /** Returns the process with `first` in place of the chunk that was read. */
+  /** Returns the process with `firstChunk` in place of the chunk that was read. */
   withFirstChunk(first: Uint8Array): RemoteProcess
 }
 

@@ -31,9 +31,6 @@ export interface TerminalSource extends Pick<Terminal, 'kind' | 'namespace' | 'p
   readonly isTty: boolean
   /** @param error why the terminal ended, or null if the process exited */
   readonly canReopen: (error: AppErrorBody | null) => boolean
-  /**
-   * @param report receives progress messages
-   * @throws AppError
-   */
+  /** @throws AppError */
   connect(size: Size, report: (progress: string) => void, signal: AbortSignal): Promise<TerminalConnection>
 }

@@ -23,7 +23,7 @@ const maxListed = 100
 /** An unresponsive disk must not block shutdown. */
 const closeTimeoutMs = 2000
 
-/** Tracks transfers, newest first. They keep running when the page changes. */
+/** Tracks transfers, newest first. They keep running when the user navigates. */
 export class TransferRegistry {
   readonly list = new Observable<{ readonly transfers: readonly Transfer[] }>({ transfers: [] })
   readonly #options: RegistryOptions

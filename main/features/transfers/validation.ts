@@ -3,7 +3,7 @@ import { AppError, appError } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-/** @throws AppError if the context is a snapshot, the sample cluster or read-only */
+/** @throws AppError if the context is a snapshot, the sample cluster or read-only (`ProtectedContext`) */
 export function assertCanTransfer(entry: ContextEntry | null, context: ContextId): void {
   const message = entry === null ? null : getBlockReason(entry)
   if (message === null) return
@@ -23,7 +23,7 @@ function getBlockReason({ origin, isReadOnly, writeBlock, name }: ContextEntry):
 
 /**
  * Normalizes a path and removes any trailing slash.
- * @throws AppError `invalid` if the path is relative
+ * @throws AppError `invalid` if the path is relative or contains a NUL character
  */
 export function normalizeContainerPath(input: string): string {
   if (input.startsWith('/') && !input.includes('\0')) {

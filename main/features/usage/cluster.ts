@@ -20,7 +20,7 @@ import {
 
 const maxNodes = 5000
 const maxNamespaces = 5000
-const maxIncompletePods = 500
+const maxIncompletePods = 500 // Pods that lack resource requests or a memory limit.
 /** Each update recomputes the totals over all Pods in the cluster. */
 const debounceMs = 2000
 
@@ -79,7 +79,7 @@ function aggregatePods(pods: readonly PodResources[], { feed }: UsageStreamOptio
   return { byNode, byNamespace, incomplete }
 }
 
-/** Ignores a missing CPU limit, which is often intentional and does not affect eviction order. */
+/** Whether a request or the memory limit is unset. CPU limits are often omitted and never affect eviction. */
 function hasIncompleteResources({ missing }: PodResources): boolean {
   return missing.some(field => field !== 'cpu limit')
 }

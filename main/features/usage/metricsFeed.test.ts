@@ -31,6 +31,7 @@ class ManualClock implements Clock {
       this.timers.delete(next)
       this.time = Math.max(this.time, next.due)
       next.run()
+      // Let the asynchronous work that the timer started finish.
       for (let turn = 0; turn < 30; turn++) await new Promise(resolve => setImmediate(resolve))
     }
     this.time = end
@@ -117,6 +118,7 @@ test('refreshes cached sort values when a poll completes', async () => {
     () => undefined,
   )
   respond = () => {
+    // Reading during the poll caches the old values.
     watch?.values()
     return { items: [podMetrics('shop', 'web', '10m')] }
   }

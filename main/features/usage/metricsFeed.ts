@@ -77,7 +77,7 @@ export class MetricsFeed {
     this.#subscriptions = [api.session.state.subscribe(refresh), api.discovery.subscribe(refresh)]
   }
 
-  /** @param onChange called after each poll */
+  /** @param onChange called after each poll, and when the session state or discovery changes */
   subscribe(scopes: readonly Scope[], onChange: () => void): MetricsSubscription {
     const entries = scopes.map(scope => this.#retain(scope))
     const listener = (): void => onChange()

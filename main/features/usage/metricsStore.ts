@@ -59,7 +59,7 @@ export class MetricsHistory {
   }
 }
 
-/** Keep missing items for a while, so that one failed scrape does not reset their history. */
+/** Keep objects that are missing from a poll, so that one failed scrape does not reset their history. */
 const retentionMs = 150_000
 
 /** Histories keyed by `namespace/name` for Pods, or `/name` for nodes. */
@@ -86,7 +86,7 @@ export class MetricsStore {
     )
   }
 
-  /** Removes expired items in a namespace. An empty string means all namespaces. */
+  /** Removes expired histories in a namespace. An empty string means all namespaces. */
   prune(namespace: string): void {
     const cutoff = this.#timeline.at(this.#timeline.last) - retentionMs
     for (const [key, { tick }] of this.items) {

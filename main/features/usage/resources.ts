@@ -72,7 +72,7 @@ const resourceFields = [
   { label: 'memory limit', path: ['limits', 'memory'] },
 ] as const
 
-/** There are few distinct lists, so share them to save memory. */
+/** Pods with the same missing fields share one array, to save memory. */
 const internedLists = new Map<string, readonly string[]>()
 
 function findMissingFields(pod: unknown): readonly string[] {

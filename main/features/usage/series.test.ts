@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { Series, Timeline } from './series.ts'
 
+// A tick is the sequence number of a metrics sample. `write` takes a tick, CPU usage and memory usage.
 test('returns null for ticks without a value', () => {
   const series = new Series()
   series.write(5, 100, 2000)

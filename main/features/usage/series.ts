@@ -1,9 +1,9 @@
-/** Above `maxTicks`, the oldest `dropBatchSize` ticks are dropped. */
+/** A tick is the sequence number of a metrics poll. Above this limit, the oldest are dropped in batches. */
 const maxTicks = 256
 const dropBatchSize = 64
 const retentionMs = 3_600_000
 
-/** Records the time of each poll. Polls are identified by ticks, numbered from 0. */
+/** Records the time of each poll. Ticks start at 0. */
 export class Timeline {
   #times: number[] = []
   #firstTick = 0

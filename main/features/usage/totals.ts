@@ -47,7 +47,7 @@ export function toPodUsage(pod: PodResources, history: MetricsHistory | undefine
   return { namespace, name, node, phase, created, missing, ...values }
 }
 
-/** If the Pod list is known, missing requests count as zero rather than unknown. */
+/** If the Pod list is complete, missing requests count as zero rather than unknown. */
 export function toNodeUsage(
   node: NodeResources,
   podTotals: UsageTotals | undefined,

@@ -36,6 +36,7 @@ export function createWrites(deps: WritesDependencies): Writes {
     plan: (context, request, signal) => plans.create(context, request, signal),
     planFiles: (files, params, signal) =>
       planFiles(files, worker, async text => {
+        // `leave` lists the conflicting fields to leave to their current field managers.
         const { id } = await planText(services, { ...params, text, draft: null, leave: [] }, signal)
         return plans.find(id)
       }),

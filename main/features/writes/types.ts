@@ -10,7 +10,7 @@ import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { FilesPlan, PlanFilesOptions } from './text/filePlan.ts'
 import type { ManifestFile } from './text/folders.ts'
 
-/** A write request, before its dry run. */
+/** A write request, before its dry run. Each request becomes one step of a plan. */
 export interface PlannedRequest {
   /** The target object. Null if there is no single target or the server generates the name. */
   readonly ref: ObjectRef | null
@@ -41,7 +41,7 @@ export interface PlannedRequest {
   /** Indexes of the steps that must finish first. */
   readonly after?: readonly number[]
   /**
-   * Indexes from `after` that create something the dry run needs, such as a Pod's ServiceAccount or a CRD.
+   * Indexes from `dependsOn` that create something the dry run needs, such as a Pod's ServiceAccount or a CRD.
    * The dry run may fail until those steps are applied.
    */
   readonly enabledBy?: readonly number[]
@@ -90,10 +90,7 @@ export interface PlanRequest {
   readonly title: string
   readonly requests: readonly PlannedRequest[]
   readonly consequences?: readonly Consequence[]
-  /**
-   * Text that the user must type to confirm. Any confirmation required by the settings is added
-   * automatically.
-   */
+  /** Text that the user must type to confirm. A confirmation that the settings require is always added. */
   readonly confirmation?: Plan['confirmation']
   /** Overrides how steps are sent. Must honor its abort signal. */
   readonly execute?: Executor

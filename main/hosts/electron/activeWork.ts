@@ -23,7 +23,7 @@ function firstValue<Value>(stream: StreamSource<never, Value>): Value {
   return value
 }
 
-/** Returns one line per active item, starting with the work that is hardest to redo. */
+/** Returns one line per active item, up to `maxLines`, starting with the work that is hardest to redo. */
 export function describeActiveWork(
   work: Work,
   getContextName: (context: ContextId) => string,

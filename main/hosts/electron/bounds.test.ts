@@ -5,6 +5,7 @@ const laptop = { x: 0, y: 0, width: 1920, height: 1040 }
 const leftDisplay = { x: -2560, y: -200, width: 2560, height: 1400 }
 const savedBounds = { x: 100, y: 80, width: 1200, height: 800 }
 
+// `isMaximised` keeps the spelling used in the saved state file.
 describe('initial window geometry', () => {
   it.each([
     [

@@ -35,8 +35,7 @@ const defaultSize = { width: 1400, height: 900 } as const
 const minVisibleTitleBar = { width: 120, height: 32 } as const
 
 /**
- * Restores the saved bounds, clamped to the work area. If the saved position is off screen, only the size is
- * restored.
+ * Restores the saved size, clamped to the work area, and the saved position unless it is off screen.
  * @param displays work areas, primary display first
  */
 export function getWindowGeometry(state: WindowState | null, displays: readonly Rectangle[]): WindowGeometry {

@@ -102,7 +102,7 @@ function prepare(folder: string): void {
   const profile = join(folder, 'browser')
   mkdirSync(profile, { recursive: true, mode: 0o700 })
   app.setPath('userData', profile)
-  // enableSandbox() would remove the switch from a process that has already started with it.
+  // enableSandbox() would remove --no-sandbox from a process that has already started with it.
   if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox()
   registerScheme()
 }

@@ -20,8 +20,8 @@ export function canLoadUrl(url: string, allowDevTools: boolean): boolean {
  */
 export function parseLoopbackPort(url: string): number | null {
   const [, scheme, port] = /^(https?):\/\/(?:127\.0\.0\.1|\[::1\])(?::([1-9]\d{0,4}))?\/$/.exec(url) ?? []
-  // Browsers omit the scheme's default port.
   if (scheme === undefined) return null
+  // Browsers omit the scheme's default port.
   return port === undefined ? (scheme === 'https' ? 443 : 80) : Number(port)
 }
 

@@ -23,8 +23,8 @@ export function findTargetWindow<W extends RoutedWindow>(
 }
 
 /**
- * Shows each sign-in prompt in the window that was in front when the plugin started, and in all windows that
- * show its context. The prompt does not move when focus changes.
+ * Shows each sign-in prompt in the window that was in front when the exec plugin started, and in all windows
+ * that show its context. The prompt does not move when focus changes.
  */
 export class SignInRouter<W extends RoutedWindow> {
   #owners = new Map<number, W | undefined>()

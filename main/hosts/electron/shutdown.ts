@@ -6,10 +6,7 @@ import { QuitGuard } from './quitGuard.ts'
 /** Time allowed for the engine to close its connections. */
 const shutdownTimeoutMs = 3000
 
-/**
- * Prompts before quitting while work is active. A downloaded update is installed only after the app quits.
- * @param reveal brings a window to the front for the prompt
- */
+/** Prompts before quitting while work is active. A downloaded update installs only after the app quits. */
 export function guardQuit(activeWork: () => readonly string[], reveal: () => void): QuitGuard {
   const confirm = async (work: readonly string[]): Promise<boolean> => {
     reveal()

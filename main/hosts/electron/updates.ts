@@ -12,7 +12,7 @@ import type { MenuEntry } from './menu.ts'
 export class Updates {
   /** electron-builder writes this file only when the build has a release feed. */
   readonly #hasFeed = app.isPackaged && existsSync(join(process.resourcesPath, 'app-update.yml'))
-  /** This file exists if the user opted in. It is not a setting, so an import cannot enable it. */
+  /** This file exists if the user opted in. It is not a setting, so importing settings cannot opt in. */
   readonly #optInFile: string
   readonly #log: RouterLog
   #isBusy = false
@@ -46,7 +46,7 @@ export class Updates {
     if (this.#hasFeed && existsSync(this.#optInFile)) void this.#check(false)
   }
 
-  /** An automatic check shows a dialog only when it finds an update. */
+  /** An automatic check reports its result only if it finds an update. */
   async #check(isManual: boolean): Promise<void> {
     if (this.#isBusy) {
       await showMessage({ type: 'info', message: 'An update check or download is in progress' })

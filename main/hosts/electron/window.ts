@@ -73,7 +73,7 @@ function persistWindowState(window: BrowserWindow, saveState: WindowOptions['sav
     timer?.cancel()
     timer = null
     if (window.isDestroyed() || window.isFullScreen()) return
-    saveState({ bounds: window.getNormalBounds(), isMaximised: window.isMaximized() })
+    saveState({ bounds: window.getNormalBounds(), isMaximised: window.isMaximized() }) // Released spelling.
   }
   const scheduleWrite = (): void => {
     timer ??= systemClock.after(saveDelayMs, write)

@@ -9,6 +9,7 @@ const store = new WindowStateStore(folder, { error: message => expect.unreachabl
 afterAll(() => rmSync(folder, { recursive: true }))
 
 it('reads the legacy window.json as window 0', () => {
+  // `isMaximised` is the spelling in existing state files.
   const legacyState = { bounds: { x: 1, y: 2, width: 1200, height: 800 }, isMaximised: true }
   const other = { ...legacyState, isMaximised: false }
   writeFileSync(join(folder, 'window.json'), JSON.stringify(legacyState))

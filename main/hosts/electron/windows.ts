@@ -19,7 +19,7 @@ interface AppWindow extends OpenedWindow {
   readonly signIns: Observable<readonly RunningSignIn[]>
   isClosing: boolean
   commands: readonly HostCommand[]
-  context: RoutedWindow['context']
+  context: RoutedWindow['context'] // The kubeconfig context that the window shows.
 }
 
 export interface WindowsOptions {

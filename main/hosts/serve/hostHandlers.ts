@@ -6,7 +6,7 @@ import { WindowIndexes } from './windowIndexes.ts'
 
 /**
  * Implements the `host.*` methods for a browser, which has no launch requests or native dialogs.
- * @param wake triggered when the browser comes back online, since it runs on the same machine
+ * @param reconnect triggered when the browser comes back online, since it shares this machine's network
  */
 export function createBrowserHostHandlers(wake: Pick<Throttled, 'trigger'>): HandlersOf<'host'> {
   const indexes = new WindowIndexes()

@@ -15,7 +15,7 @@ interface BlockedRollout {
   readonly tag: string
   /** Labels added by the rollout. */
   readonly labels: Readonly<Record<string, string>>
-  /** Milliseconds since the rollout started. */
+  /** Time since the rollout started. */
   readonly age: number
   /** Returns the API server's error for a rejected Pod. */
   readonly getError: (pod: string) => string

@@ -58,7 +58,7 @@ export class SampleBuilder {
     )
   }
 
-  /** Milliseconds since the epoch, `age` milliseconds ago. */
+  /** Returns a time in epoch milliseconds. */
   ago(age: number): number {
     return this.now - age
   }

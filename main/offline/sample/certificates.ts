@@ -25,7 +25,7 @@ const derTrue = Buffer.from([0x01, 0x01, 0xff])
 const bits = (content: Uint8Array, unusedBits = 0): Buffer =>
   derElement(0x03, Buffer.from([unusedBits]), content)
 
-/** Object identifiers, already encoded (RFC 5280, RFC 8410). */
+/** An object identifier, from its DER content in hex (RFC 5280, RFC 8410). */
 const oid = (hex: string): Buffer => derElement(0x06, Buffer.from(hex, 'hex'))
 const ed25519 = sequence(oid('2b6570'))
 const commonName = oid('550403')
@@ -71,10 +71,10 @@ function encodeExtensions({ name, issuer, dnsNames = [] }: CertificateRequest): 
     name === issuer
       ? [
           sequence(basicConstraints, derTrue, octets(sequence(derTrue))),
-          sequence(keyUsage, derTrue, octets(bits(Buffer.from([0x06]), 1))),
+          sequence(keyUsage, derTrue, octets(bits(Buffer.from([0x06]), 1))), // keyCertSign, cRLSign
         ]
       : [
-          sequence(keyUsage, derTrue, octets(bits(Buffer.from([0x80]), 7))),
+          sequence(keyUsage, derTrue, octets(bits(Buffer.from([0x80]), 7))), // digitalSignature
           sequence(extendedKeyUsage, octets(sequence(serverAuth))),
           sequence(
             subjectAltName,
@@ -89,9 +89,9 @@ export function createCertificate(request: CertificateRequest): string {
   const { name, issuer, notBefore, notAfter } = request
   const publicKey = createPublicKey(derivePrivateKey(name)).export({ format: 'der', type: 'spki' })
   const serial = createHash('sha256').update(`${name}|${issuer}|${notBefore}`).digest().subarray(0, 16)
-  serial[0] = ((serial[0] ?? 0) & 0x7f) | 0x40
+  serial[0] = ((serial[0] ?? 0) & 0x7f) | 0x40 // Positive, with no leading zero byte.
   const tbsCertificate = sequence(
-    derElement(0xa0, derElement(0x02, Buffer.from([2]))),
+    derElement(0xa0, derElement(0x02, Buffer.from([2]))), // X.509 v3
     derElement(0x02, serial),
     ed25519,
     distinguishedName(issuer),

@@ -16,7 +16,7 @@ interface CrdOptions {
   readonly hasOtherFields?: boolean
 }
 
-/** Custom kinds: policy parameters, certificates, and Argo CD and Flux objects. */
+/** Adds the ReplicaLimit, cert-manager, Argo CD and Flux CRDs, with sample ReplicaLimits and Certificates. */
 export function addCrds(builder: SampleBuilder): void {
   for (const crd of [replicaLimits, certificates, applications, kustomizations]) addCrd(builder, crd)
   addReplicaLimit(builder, 'shop', 'default', { maxReplicas: 12, minReplicas: 2 })

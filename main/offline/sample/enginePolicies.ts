@@ -116,7 +116,7 @@ function addKyvernoPolicies(add: AddObject, lastTransitionTime: string): void {
   })
 }
 
-/** A MutatingPolicy that Kyverno runs as a native policy, not through its webhook. */
+/** A MutatingPolicy that Kyverno runs as a MutatingAdmissionPolicy, not through its webhook. */
 function addGeneratedMutation(add: AddObject, match: object, status: object): void {
   const expression = "Object{metadata: Object.metadata{labels: {'cost-center': 'research'}}}"
   const spec = {

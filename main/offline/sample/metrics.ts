@@ -29,10 +29,7 @@ interface Usage {
 /** A node's own system overhead. */
 const systemUsage: Usage = { cpu: 0.21, memory: 780 * 2 ** 20 }
 
-/**
- * Updates the metrics of running Pods and their nodes. Values depend only on names and time, and change
- * slowly.
- */
+/** Updates the metrics of running Pods and all nodes. Values are deterministic and change slowly. */
 export function updateMetrics(store: SnapshotStore, now: number): void {
   const byNode = new Map<string, Usage>()
   const runningPodKeys = new Set<string>()

@@ -10,7 +10,7 @@ export interface ServiceOptions {
   readonly targetPort?: number
   readonly portName?: string
   readonly isHeadless?: boolean
-  /** The external IP. If set, the Service has type LoadBalancer. */
+  /** If set, the Service has type LoadBalancer. */
   readonly loadBalancer?: string
 }
 

@@ -76,10 +76,7 @@ export function annotate(object: KubeObject, annotations: Readonly<Record<string
   return { ...object, metadata: { ...metadata, annotations: { ...metadata.annotations, ...annotations } } }
 }
 
-/**
- * Returns the ages of the last two runs of a schedule that fires at `offset` in each UTC period, newest
- * first.
- */
+/** Milliseconds since the last two runs of a schedule that fires `offsetMs` into each UTC period. */
 export function getLastRunAges(now: number, period: number, offset: number): readonly number[] {
   const age = (now - offset) % period
   return [age, age + period]

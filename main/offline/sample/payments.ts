@@ -22,7 +22,7 @@ export const fraudWorkload: WorkloadOptions = {
   states: [{ type: 'crashLooping', restarts: 17, lastRestartAge: 3 * minutes }],
 }
 
-/** Adds the payments team's gateway, ledger and nightly settlement Job. */
+/** Adds the payments team's gateway, ledger, fraud check and nightly settlement CronJob. */
 export function addPayments(builder: SampleBuilder): void {
   const gateway: WorkloadOptions = {
     namespace,

@@ -8,7 +8,7 @@ import { addDeployment, selectorOf, type WorkloadOptions } from './workloads.ts'
 const namespace = 'platform'
 const team = 'platform'
 
-/** The CAs that sign the webhook backends' certificates. `age` is in days. */
+/** The CAs that sign the webhook backends' certificates. */
 const webhookCas = {
   guard: { issuer: 'Platform Webhook CA', age: 300, daysLeft: 20 * 365 },
   quota: { issuer: 'Tenant Quota CA', age: 377, daysLeft: -12 },

@@ -19,7 +19,7 @@ interface ContainerRun {
   readonly hasFailed: boolean
 }
 
-/** Simulates log rotation by dropping older entries. */
+/** A slot is one `intervalMs` period with one log entry. Older slots are dropped, as by log rotation. */
 const maxEntries = 5000
 
 /**

@@ -29,7 +29,7 @@ export const webWorkload: WorkloadOptions = {
   spec: { priorityClassName: 'customer-facing', serviceAccountName: 'web', serviceAccount: 'web' },
 }
 
-/** Adds the shop team's web frontend, cart, catalog and search index. */
+/** Adds the shop team's web frontend, cart, catalog, search index, thumbnail job and access rules. */
 export function addShop(builder: SampleBuilder): void {
   addWeb(builder)
   addCart(builder)

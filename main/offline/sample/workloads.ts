@@ -8,7 +8,7 @@ export interface WorkloadOptions {
   readonly namespace: string
   readonly name: string
   readonly team: string
-  /** Milliseconds since it was first applied. */
+  /** Milliseconds since the workload was first applied. */
   readonly age: number
   readonly container: Omit<ContainerOptions, 'image'>
   /** Image without its tag. */

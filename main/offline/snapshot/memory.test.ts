@@ -4,6 +4,7 @@ import { getMemoryLimit } from './memory.ts'
 vi.mock('node:os', () => ({ totalmem: () => 16e9, freemem: () => 100e6 }))
 
 it.each([
+  // Both 0 and 2 ** 64 mean that there is no container limit.
   [0, 8e9],
   [2 ** 64, 8e9],
   [2e9, 1e9],

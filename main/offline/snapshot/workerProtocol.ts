@@ -2,6 +2,7 @@ import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { SnapshotProblem } from '#shared/ipc/index.ts'
 
+/** The worker serves either the built-in sample cluster or a snapshot read from files. */
 export type SnapshotWorkerData = SampleWorkerOptions | SnapshotWorkerOptions
 
 export interface SampleWorkerOptions {

@@ -12,6 +12,7 @@ it('anonymizes names added later, matching the longest first', () => {
 it('builds the name pattern only once', () => {
   const anonymizer = new Anonymizer()
   for (let index = 0; index < 500; index++) anonymizer.add('namespace', `team-${index}`)
+  // Building the pattern sorts all names, so each sort of a long array is one build.
   const sort = vi.spyOn(Array.prototype, 'sort')
   for (let index = 0; index < 100; index++) anonymizer.anonymizeText(`in team-${index}`)
   expect(sort.mock.contexts.filter(list => Array.isArray(list) && list.length > 400)).toHaveLength(1)

@@ -57,7 +57,7 @@ export class Anonymizer {
     this.#pattern = null
   }
 
-  /** Replaces known names, file paths, namespaces, quoted strings and IP addresses. */
+  /** Replaces known names, file paths, namespaces, quoted strings and IPv4 addresses. */
   anonymizeText(text: string): string {
     return text
       .replace(this.#namesPattern(), name => this.#pseudonyms.get(name) ?? name)

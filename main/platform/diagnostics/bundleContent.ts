@@ -42,9 +42,7 @@ export interface BundleSources {
 /** Only the end of the log is included, up to this size. */
 const maxLogBytes = 2_000_000
 
-/**
- * Builds the files of a support bundle. They contain no credentials, kubeconfig contents or cluster objects.
- */
+/** Builds a support bundle's files, without credentials, kubeconfig contents or cluster objects. */
 export function buildBundleEntries(sources: BundleSources, hideNames: boolean): readonly BundleEntry[] {
   const anonymizer = hideNames ? createAnonymizer(sources) : null
   const json = (value: unknown): string =>
@@ -119,7 +117,7 @@ function summarizeContext({ entry, session, discovery, connectionStats }: Bundle
     isReadOnly,
     ...(problem === undefined ? {} : { problem: problem.kind }),
     session,
-    figures: connectionStats,
+    figures: connectionStats, // The key is part of the bundle format.
     ...(discovery === null ? {} : { discovery: summarizeDiscovery(discovery) }),
   }
 }
@@ -157,7 +155,7 @@ function anonymizeTimings(timings: ContextTimings, anonymizer: Anonymizer | null
   return { ...timings, requests: timings.requests.map(anonymize), streams: timings.streams.map(anonymize) }
 }
 
-/** Reads the rotated and current logs, oldest first. Lines that are not JSON are omitted. */
+/** Reads the rotated and current logs, oldest first. Non-JSON lines are replaced with a placeholder. */
 function readLog(file: string, anonymizer: Anonymizer | null): string {
   const combined = [`${file}.1`, file].map(name => readTail(name, maxLogBytes)).join('')
   const text = combined.slice(-maxLogBytes)

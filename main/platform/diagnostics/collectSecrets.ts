@@ -1,7 +1,7 @@
 import { decodeUrlPart } from '#shared/text/index.ts'
 import { findSecretsInArgs, isSecretName, looksLikeSecret } from './secretDetection.ts'
 
-/** Fields of a resolved context that always contain a credential. */
+/** Credential fields of a resolved kubeconfig context. `fallback` is the token used if tokenFile fails. */
 const credentialFields = new Set(['token', 'fallback', 'password', 'clientSecret', 'idToken', 'refreshToken'])
 
 /**
@@ -15,7 +15,7 @@ export function collectSecrets(target: unknown): readonly string[] {
 }
 
 function visit(value: unknown, path: readonly string[], secrets: string[]): void {
-  if (path.length > 12) return
+  if (path.length > 12) return // Limits the recursion depth.
   if (typeof value === 'string') secrets.push(...findSecretsInString(value, path))
   else if (Array.isArray(value)) visitList(value, path, secrets)
   else if (typeof value === 'object' && value !== null) {

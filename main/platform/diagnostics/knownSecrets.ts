@@ -1,6 +1,6 @@
 import { mask } from './mask.ts'
 
-/** Shorter values would match ordinary words. The field and header rules cover them. */
+/** Shorter values would match ordinary words. Pattern-based redaction covers them. */
 const minSecretLength = 6
 /** Minimum length for a line of a key or a fragment of a truncated secret. */
 const minFragmentLength = 16

@@ -14,7 +14,6 @@ export interface Log {
   close(): void
 }
 
-/** A file path or a line sink. */
 type LogTarget = string | LineSink
 
 /** A no-op log for tests and for commands that print their own errors. */
@@ -36,9 +35,7 @@ interface LogOptions {
   readonly extraSink?: LineSink
 }
 
-/**
- * @param target a sink, or a file to append to. The file and its folder are created with owner-only access.
- */
+/** @param target a sink, or a file to append to. The file and its folder are created as owner-only. */
 export function createLog(target: LogTarget, options: LogOptions = {}): Log {
   const sink = typeof target === 'string' ? createRotatingFile(target, options.maxBytes ?? 5_000_000) : target
   // Redact the serialized line too, to catch cases such as a token inside an escaped string.

@@ -3,7 +3,7 @@ import type { LogFrame, LogLevel, LogLine } from '#shared/ipc/index.ts'
 import { tryParseJson } from '#shared/kube/index.ts'
 import type { LineSink } from './rotation.ts'
 
-/** Maximum number of buffered lines, which take a few hundred kilobytes. */
+/** The number of lines kept after trimming. They use a few hundred kilobytes. */
 const capacity = 2000
 
 /** Buffers the most recent log lines. They are parsed only when read. */

@@ -21,7 +21,7 @@ export function parseApiPath(path: string): ApiPath | null {
   const [root, ...rest] = path.split('/').filter(segment => segment !== '')
   if (root !== 'api' && root !== 'apis') return null
   const group = root === 'apis' ? (rest.shift() ?? '') : ''
-  rest.shift()
+  rest.shift() // Skip the version.
   // `/namespaces/x` and its status and finalize subresources refer to the Namespace object itself.
   const isNamespaced =
     rest[0] === 'namespaces' && rest.length >= 3 && rest[2] !== 'status' && rest[2] !== 'finalize'

@@ -11,7 +11,6 @@ export class ProcessMonitor {
   #delay: ReturnType<typeof monitorEventLoopDelay> | null = null
   #refCount = 0
 
-  /** @param openWatches returns the number of open watches */
   constructor(openWatches: () => number) {
     this.#openWatches = openWatches
   }

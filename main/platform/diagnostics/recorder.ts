@@ -33,7 +33,7 @@ export interface ConnectionCertificates {
   readonly server: Uint8Array | null
   /** The client certificate as PEM, or null if none is used. */
   readonly client: string | null
-  readonly verification: 'plain' | 'verified' | 'notVerified'
+  readonly verification: 'plain' | 'verified' | 'notVerified' // `plain` is HTTP without TLS.
 }
 
 interface RequestRecord extends StartedRequest {

@@ -104,7 +104,7 @@ export function redact(value: unknown): unknown {
   return redactAt(value, 0, false)
 }
 
-/** @param isSecret true for the items of a `SecretList`, which have no `kind` */
+/** @param isSecretItem true for the items of a `SecretList`, which have no `kind` */
 function redactAt(value: unknown, depth: number, isSecret: boolean): unknown {
   if (typeof value === 'string') return redactText(value)
   if (typeof value === 'bigint') return value.toString()

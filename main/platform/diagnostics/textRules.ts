@@ -9,9 +9,7 @@ function rule(pattern: RegExp, replacement: string): Rule {
 
 /** A quoted value, up to the next quote with the same level of escaping. */
 const quotedValue = String.raw`(?<quote>\\*["'])(?<inner>[^\n]{0,10000}?)(?<!\\)\k<quote>`
-/**
- * An unquoted value. A comma or semicolon ends it only before whitespace, a quote, another key or the end.
- */
+/** An unquoted value. `,` or `;` ends it only before a space, quote, key or the end. */
 const unquotedValue = String.raw`\\*["']?(?!\[redacted\])(?:[^\s"'\\,;&}]|[,;](?![\s"'\\]|[\w-]+[=:]|$))`
 
 /**
@@ -55,9 +53,7 @@ const yamlLinePattern = new RegExp(
   'gim',
 )
 
-/**
- * Tokens with a recognizable format: OpenShift, GitHub, GitLab, Slack, AWS, EKS, Google and bootstrap tokens.
- */
+/** Known token formats: OpenShift, GitHub, GitLab, Slack, AWS, EKS, Google and bootstrap tokens. */
 const tokenFormatPattern =
   /\b(?:sha256~[\w-]{20,}|gh[pousr]_\w{20,}|github_pat_\w{20,}|glpat-[\w-]{16,}|xox[abeoprs]-[\w-]{10,}|(?:AKIA|ASIA)[A-Z0-9]{16}|k8s-aws-v1\.[\w-]+|ya29\.[\w-]{20,}|[a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/g
 
@@ -65,8 +61,9 @@ const tokenFormatPattern =
 export const textRules: readonly Rule[] = [
   rule(/-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)/g, mask),
   rule(/\b(Bearer|Basic|Negotiate|Digest)\s+(?!\[redacted\])[\w.~+/=-]{6,}/gi, `$1 ${mask}`),
-  // A JWT: two base64url JSON objects and a signature. Also the start of an encoded PEM key.
+  // A JWT: two base64url JSON objects and a signature. 
   rule(/\beyJ[\w-]{6,}\.eyJ[\w-]*(?:\.[\w-]*)*/g, mask),
+  // Base64-encoded PEM data. The prefix decodes to `-----BEGIN`.
   rule(/\bLS0tLS1CRUdJTi[\w+/=]{20,}/g, mask),
   // Credentials in a URL. Passwords may contain unescaped `/` and `@`. Digits before a slash are a port.
   rule(

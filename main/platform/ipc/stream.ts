@@ -15,8 +15,8 @@ export class OpenStream {
   readonly #params: unknown
   readonly #receiver: Receiver
   #state: StreamSource<unknown, unknown> | null = null
-  #seq = 0
-  #revision = 0
+  #seq = 0 // The sequence number of the latest parameter update.
+  #revision = 0 // Incremented for each value sent.
   #acknowledged = true
   #isDirty = true
   #scheduled: NodeJS.Immediate | null = null

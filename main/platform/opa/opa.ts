@@ -31,9 +31,7 @@ interface Job {
 
 type Batch = readonly RegoQuery[]
 
-/**
- * Extracts opa's JSON from stderr, where a version manager or the Go runtime may print other text around it.
- */
+/** Extracts opa's JSON from stderr, where a version manager or the Go runtime may print other text. */
 function extractJson(text: string): string {
   return text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)
 }
@@ -79,8 +77,7 @@ export class Opa {
           resultsByKey.set(key, result)
           if (result.type !== 'unavailable') this.#cache.set(key, result)
         }
-        // If a whole batch could not be evaluated, e.g. after a timeout, skip the template's remaining
-        // inputs.
+        // If a whole batch failed, e.g. after a timeout, skip the template's remaining inputs.
         if (results.every(({ type }) => type === 'unavailable')) failure ??= results[0] ?? null
       }
     })
@@ -91,6 +88,7 @@ export class Opa {
     return this.#options.timeoutMs ?? 10_000
   }
 
+  /** Finds opa and loads its capabilities. On failure, returns an `unavailable` result. */
   async #setUp(
     signal: AbortSignal | undefined,
   ): Promise<Pick<Job, 'executable' | 'capabilities'> | RegoResult> {
@@ -119,8 +117,7 @@ export class Opa {
     let capabilities = this.#capabilities.get(executable)
     if (capabilities === undefined) {
       const result = await runOpa(executable, ['capabilities', '--current', '--v0-compatible'], {
-        // Version managers such as asdf choose the version by working directory, so use the temp folder, as
-        // the queries do.
+        // Match the queries' directory, because version managers such as asdf choose the version by it.
         cwd: tmpdir(),
         env: this.#options.env,
         timeoutMs: 10_000,

@@ -85,7 +85,7 @@ export function runOpa(
       })
     let stderrTail = ''
     child.stderr.on('data', (text: string) => {
-      // A report can arrive in several pieces.
+      // A memory usage report can be split across chunks.
       stderrTail = stderrTail.slice(-200) + text
       if (exceedsMemory(stderrTail, limitMb))
         stop(

@@ -25,7 +25,7 @@ function isBrokenLink(file: string): boolean {
   }
 }
 
-/** Changes whenever the file's content or permissions do. Null if the file cannot be examined. */
+/** Changes with the file's content or permissions. Empty if the file is missing, and null if `stat` fails. */
 export function getFileFingerprint(file: string): string | null {
   try {
     const stats = statSync(file, { bigint: true, throwIfNoEntry: false })

@@ -27,6 +27,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
+/** `protectedContexts` and `protectedIds` are the stored keys of the read-only lists. */
 const validJson = '{"protectedContexts": ["prod-é*"]}'
 const isWindows = process.platform === 'win32'
 const readSaved = () => JSON.parse(readFileSync(file, 'utf8'))

@@ -5,15 +5,15 @@ import { nearestName } from '#shared/text/index.ts'
 import { readText } from './file.ts'
 import { describeSyntaxError } from './syntaxError.ts'
 
-/** Settings that restrict writes. Falling back to their defaults would remove the restrictions. */
+/** Read-only contexts and typed confirmation. Falling back to the defaults would remove these restrictions. */
 export const writeGuardKeys = ['protectedContexts', 'protectedIds', 'confirmTyping'] as const
 
 export interface SettingsFile {
-  /** Everything in the file, including unknown keys and invalid values. Null if it is missing or not parsable. */
+  /** The whole file, including unknown keys and invalid values. Null if it is missing or malformed. */
   readonly raw: Readonly<Record<string, unknown>> | null
   readonly valid: Partial<Settings>
   readonly invalidKeys: readonly string[]
-  /** Why the settings in `writeGuardKeys` could not be read, or null if they were. */
+  /** Why the settings in `writeRestrictionKeys` could not be read, or null if they were. */
   readonly error: string | null
 }
 
@@ -70,8 +70,7 @@ function validateKeys(text: string, invalidKeys: readonly string[]): string | nu
   let parent = ''
   for (const { key, depth } of scanJsonKeys(text)) {
     if (depth === 1) {
-      // JSON.parse keeps the last duplicate, so Gatehouse's default empty list could silently override the
-      // user's entry.
+      // JSON.parse keeps the last duplicate, so a default empty list could override the user's entry.
       if (seen.has(key)) return `The key ${JSON.stringify(key)} appears more than once.`
       seen.add(key)
       parent = key

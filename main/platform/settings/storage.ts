@@ -7,7 +7,7 @@ export interface StoragePaths {
   readonly settingsFile: string
   /** Rotated logs have the suffixes `.1`, `.2` and so on. */
   readonly logFile: string
-  readonly pastedFolder: string
+  readonly pastedFolder: string // Kubeconfigs that the user pasted.
   readonly draftsFolder: string
   /** The rotated file has the suffix `.1`. */
   readonly historyFile: string

@@ -21,7 +21,7 @@ export interface SettingsStore {
   /**
    * Replaces the named keys and saves the file, keeping what other processes changed. Invalid content is
    * never overwritten: a change that cannot be saved lasts until the process exits or the file is repaired.
-   * @throws AppError for a change to the read-only settings while they cannot be read
+   * @throws AppError if the patch changes a write restriction while the file cannot be read
    */
   change(patch: SettingsPatch): void
   /** Restores the defaults. An invalid file is kept as a backup. @throws AppError */

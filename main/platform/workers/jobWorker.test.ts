@@ -17,6 +17,7 @@ afterEach(() => worker.close())
 it.each([
   ['exit', { message: expect.stringContaining('code 3') }],
   ['throw', { message: 'job failed' }],
+  // `TooMuch` means that the memory limit was exceeded, and `TookTooLong` that the job timed out.
   ['allocate', { body: { reason: 'TooMuch' } }],
   ['spin', { body: { reason: 'TookTooLong' } }],
 ])('rejects the failing job %j and runs the next one', async (job, error) => {

@@ -12,7 +12,7 @@ export class LiveJob<Job, Result> extends JobWorker<Job> {
     return this.#last
   }
 
-  /** Does nothing while a job is running. `message` can omit data that the worker already has. */
+  /** Does nothing while busy. `payload` is sent in place of `job`, to omit data the worker already has. */
   async start(job: Job, onDone: () => void, message: Job = job): Promise<void> {
     if (this.#isBusy) return
     this.#isBusy = true

@@ -35,7 +35,7 @@ export function getCelSuggestions(text: string, sources: CompletionSources): Sug
   const tokens = tokenizeCel(text.slice(start)).filter(({ type }) => type !== 'space' && type !== 'comment')
   const last = tokens.at(-1)
   if (last === undefined) return { from: text.length, options: suggestGlobals(sources, []) }
-  // There is nothing to complete in literals or comments.
+  // There is nothing to complete in a literal.
   if (last.type === 'string' || last.type === 'comment' || last.type === 'number') return null
   const isName = /^[A-Za-z_]/.test(last.text) && text.endsWith(last.text)
   const before = isName ? tokens.slice(0, -1) : tokens
@@ -50,7 +50,6 @@ export function getCelSuggestions(text: string, sources: CompletionSources): Sug
   return { from, options: suggestMembers(node, sources) }
 }
 
-/** The inferred type of a value. */
 type ValueNode =
   | { readonly type: 'schema'; readonly schema: Mapping; readonly kindSchema: KindSchema }
   | { readonly type: 'record'; readonly fields: ReadonlyMap<string, string> }

@@ -5,7 +5,7 @@ import type { ExpressionLocation } from './locations.ts'
 /** Fields rank above variables, and variables above functions. */
 const boosts = { field: 2, variable: 1, function: 0 } as const
 
-/** The expression that the cursor is in, or that it follows after spaces. */
+/** Finds the expression at the cursor. Trailing spaces count as part of the expression. */
 export function findExpressionAtCursor(
   { state, pos }: CompletionContext,
   locations: readonly ExpressionLocation[],

@@ -16,7 +16,7 @@ const maxExpressions = 500
 /** Parsing a longer text on every keystroke would be noticeable. */
 export const maxParsedLength = 300_000
 
-/** The expressions of the policy in a text, in text order. Empty if the text is too long or cannot be parsed. */
+/** Returns the expressions in a policy's YAML, in order. Empty if the YAML is too long or invalid. */
 export function findExpressions(text: string): readonly ExpressionLocation[] {
   return text.length > maxParsedLength ? [] : findDocumentExpressions(text).slice(0, maxExpressions)
 }
@@ -28,7 +28,7 @@ export function findDocumentExpressions(text: string, document?: number): readon
     .map(field => toLocation(text, field))
 }
 
-/** The token that a compile error at an offset in the expression refers to, as a range in the text. */
+/** Returns the YAML text range of the token at `offset` in the expression, for marking a compile error. */
 export function issueRange(
   { source, toTextOffset }: ExpressionLocation,
   offset: number,

@@ -30,6 +30,7 @@ const resources = ['Deployment', 'DaemonSet'].map(
 )
 const rules = (names: string) =>
   `[{apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [${names}]}]`
+/** Starts with an unrelated document, so that the tests also cover offsets in later documents. */
 const header = (kind: string) =>
   `apiVersion: v1\nkind: Other\n---\napiVersion: admissionregistration.k8s.io/v1\nkind: ${kind}\nmetadata: {name: a}\n`
 const policy = (spec: string, names = 'deployments', kind = 'ValidatingAdmissionPolicy') =>

@@ -16,7 +16,7 @@ import { type CelEditorContext, type CelScope, findMatchingKinds, type KindName 
 /** Undefined while the schema is loading, and null if there is none. */
 type SchemaLookup = (kind: KindName) => SchemaSet | null | undefined
 
-/** Returns the CEL errors in one document, with their source ranges. */
+/** Returns the CEL problems in one YAML document, and the completion scope of each policy or webhook. */
 export function findCelProblems(
   text: string,
   document: number,

@@ -71,14 +71,14 @@ function usePlot(data: ChartData, onHover: (index: number | null) => void) {
   const plot = useRef<Plot | null>(null)
   const [themeVersion, setThemeVersion] = useState(0)
   const getLatestData = useEffectEvent(() => data)
-  // The plot is recreated when the lines or bounds change. New values only update its data.
+  // The plot is recreated when the lines or thresholds change. New values only update its data.
   const shape = JSON.stringify([
     data.unit,
     data.lines.map(({ name }) => name),
     data.bounds.map(({ name, value }) => [name, value]),
   ])
   useEffect(() => onThemeChange(() => setThemeVersion(count => count + 1)), [])
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the plot is recreated only when its shape or the theme changes
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the plot is recreated only when its layout or the theme changes
   useEffect(() => {
     const element = container.current
     if (element === null) return

@@ -1,4 +1,4 @@
-/** Color tokens for chart lines, in assignment order. */
+/** CSS custom properties for chart lines, in assignment order. Charts reuse the context color palette. */
 const lineTokens = [0, 1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 6].map(colorIndex => `--context-${colorIndex}`)
 
 export function lineToken(index: number): string {

@@ -29,7 +29,7 @@ function toThreeDigits(value: number): string {
   return String(Number(value.toFixed(digits)))
 }
 
-/** Like `formatUsage`, but adds a unit to whole cores: `1.25 cores`. */
+/** Like `formatUsage`, but adds a unit to values in cores: `1.25 cores`. */
 export function formatUsageWithUnit(unit: Unit, value: number): string {
   const text = formatUsage(unit, value)
   if (unit === 'memory' || text.endsWith('m')) return text

@@ -31,10 +31,10 @@ export interface Plot {
 }
 
 export const plotHeight = 132
-/** Bounds above this multiple of the peak usage are not drawn, because they would flatten the lines. */
+/** Thresholds above this multiple of the peak usage are not drawn, because they would flatten the lines. */
 const maxBoundRatio = 5
 
-/** Returns the bounds to draw. The others appear only in the legend. */
+/** Returns the thresholds to draw. The others appear only in the legend. */
 export function getVisibleBounds({ lines, bounds }: ChartData): readonly ChartBound[] {
   const max = Math.max(0, ...lines.flatMap(({ values }) => values.map(value => value ?? 0)))
   return bounds.filter(({ value }) => max === 0 || value <= max * maxBoundRatio)

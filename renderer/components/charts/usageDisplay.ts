@@ -55,9 +55,7 @@ function describeUsage(unit: Unit, { used, requests, limits }: ResourceUsage, bo
 export const sparkWidth = 44
 export const sparkHeight = 14
 
-/**
- * Returns an SVG path for a sparkline, with gaps for null values. Empty if there are fewer than two points.
- */
+/** Returns a sparkline's SVG path, with gaps for null values. Empty if there are fewer than two points. */
 export function buildSparklinePath(history: readonly (number | null)[]): string {
   const peak = history.reduce<number>((max, value) => Math.max(max, value ?? 0), 0)
   if (history.filter(value => value !== null).length < 2) return ''

@@ -12,7 +12,7 @@ interface FoldedDiffProps<Line> {
   readonly emptyDetail: string
   readonly columnCount: number
   readonly header?: ReactNode
-  /** Converts a run of visible rows. Must be referentially stable. */
+  /** Converts consecutive visible rows to display lines. Must be referentially stable. */
   readonly toLines: (rows: readonly DiffRow[]) => readonly Line[]
   readonly children: (line: Line) => ReactNode
 }

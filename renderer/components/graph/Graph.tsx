@@ -34,6 +34,7 @@ export interface GraphHandle {
 }
 
 interface CanvasProps extends GraphProps {
+  /** Changing it recomputes the layout from scratch. */
   readonly resetKey: string
   /** The mouse wheel scrolls the page around the graph instead of panning. */
   readonly isInline: boolean

@@ -43,7 +43,7 @@ interface GraphViewProps extends GraphProps {
   readonly ref?: Ref<GraphViewHandle>
 }
 
-/** A toolbar, a graph or its outline, and a details pane. */
+/** A toolbar, a graph or its outline (the same nodes as a text tree), and a details pane. */
 export function GraphView(props: GraphViewProps): ReactNode {
   const { label, groups, selected, onSelect, onOpen, onToggle, onMenu, isLoading = false } = props
   const graphProps = { label, groups, selected, onSelect, onOpen, onToggle, onMenu }

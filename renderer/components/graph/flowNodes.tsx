@@ -103,7 +103,7 @@ export function routeGroupEdges(
       ? []
       : [{ ...edge, route, isSelected: [edge.from, edge.to].includes(selected ?? '') }]
   })
-  // Edges that end at the same point share one label. The selected edge comes first, and is drawn last.
+  // Edges that end at the same point share one label. A selected edge gets the label and is drawn last.
   return edges
     .sort((a, b) => Number(b.isSelected) - Number(a.isSelected) || Number(b.isFailing) - Number(a.isFailing))
     .map(edge => {

@@ -28,7 +28,7 @@ export interface GraphNode {
   readonly summary?: string | undefined
   /** Set only on expandable nodes that remain visible after they are expanded. */
   readonly isExpanded?: boolean | undefined
-  /** A search match or the subject of the graph. */
+  /** A search match or the object that the graph was opened for. */
   readonly isHighlighted?: boolean
 }
 
@@ -36,7 +36,7 @@ export interface GraphEdge {
   readonly from: string
   readonly to: string
   readonly label: string
-  /** A weaker relation. The outline prefers solid edges for nesting. */
+  /** A weaker relation. The outline (tree view) prefers solid edges for nesting. */
   readonly isDashed: boolean
   readonly isFailing: boolean
 }
@@ -69,7 +69,7 @@ export interface GraphProps {
   readonly selected: string | null
   readonly onSelect: (id: string | null) => void
   readonly onOpen: (id: string) => void
-  /** Expand or collapse. */
+  /** Called to expand or collapse a node or group. */
   readonly onToggle?: ((id: string) => void) | undefined
   /** `position` is in window coordinates. */
   readonly onMenu?: ((id: string, position: Point) => void) | undefined

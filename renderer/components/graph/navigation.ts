@@ -51,7 +51,7 @@ function findNearestBox(boxes: ReadonlyMap<string, Box>, origin: Box, arrow: str
   return best
 }
 
-/** Handles the keys that act on the selection, in the graph and in the outline. Returns whether it did. */
+/** Handles the keys that act on the selected item. Returns whether the key was handled. */
 export function handleSelectionKey(event: KeyboardEvent, props: GraphProps): boolean {
   const { selected } = props
   const command = commandOf(event)

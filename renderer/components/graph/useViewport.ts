@@ -4,7 +4,7 @@ import { type Box, type Layout, padding, type Size } from './layout/geometry.ts'
 import type { PositionedGraph } from './layout/useLayout.ts'
 
 /**
- * Starts each new layout at its top left corner, and keeps the visible part still during updates.
+ * Scrolls to the top when the graph is laid out from scratch, and keeps the view steady during updates.
  * @param trackedBox the box to keep in view, if any
  */
 export function useViewport(graph: PositionedGraph | null, size: Size, trackedBox: Box | undefined): void {
@@ -30,7 +30,7 @@ export function useViewport(graph: PositionedGraph | null, size: Size, trackedBo
   }, [layout, epoch, isReady, size, trackedBox, flow])
 }
 
-/** How far the first visible group moved down, for example because a frame above it grew. */
+/** How far the first visible group moved down, for example because a group above it grew. */
 function getVerticalShift(before: Layout, after: Layout, top: number): number {
   for (const [id, { box }] of before.groups) {
     const current = after.groups.get(id)

@@ -47,7 +47,6 @@ export interface MatrixHeader {
 
 interface MatrixProps {
   readonly label: string
-  /** The text of the top left header cell. */
   readonly corner: string
   /** Uses a narrower row header column. */
   readonly isNarrow?: boolean
@@ -94,6 +93,7 @@ export function Matrix(props: MatrixProps): ReactNode {
   }
   const onClick = ({ target, detail }: MouseEvent): void => {
     if (!(target instanceof Element)) return
+    // ARIA indexes start at 1 and include the header, so a header cell gets -1.
     const indexOf = (name: string): number => Number(target.closest(`[${name}]`)?.getAttribute(name) ?? 0) - 2
     const [row, column] = [indexOf('aria-rowindex'), indexOf('aria-colindex')]
     if (row === -1 && column >= 0) props.onOpenColumn?.(column)

@@ -11,7 +11,7 @@ export function createObject(context: ContextId, kind: CreatableKind, namespace?
   const target = namespace || entry?.namespace || 'default'
   const text = starterManifest(kind, target)
   const choices = {
-    name: 'create',
+    name: 'create', // The write method.
     fieldValidation: 'Strict',
     namespace: kind.namespaced ? target : '',
   } as const

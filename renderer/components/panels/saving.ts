@@ -6,7 +6,7 @@ import { errorBody } from '#shared/errors/index.ts'
 let lastFolder = '~/'
 
 /**
- * Creates the props for `SaveInFolder`.
+ * Creates the props for the dialog that saves a file to a folder.
  * @param write saves a file in the folder and returns its path
  */
 export function createSaveProps(write: (folder: string) => Promise<{ readonly path: string }>) {

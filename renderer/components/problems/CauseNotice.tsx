@@ -10,7 +10,7 @@ export function objectKey({ kind, namespace, name }: LinkedObject): string {
   return `${kind}/${namespace}/${name}`
 }
 
-/** The kind and name of an object, as a link if the object exists. */
+/** An object's kind and name, linked if it exists. A Helm release has no `ref` and links to the Helm view. */
 export function ObjectName({
   context,
   object,

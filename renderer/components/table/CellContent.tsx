@@ -9,7 +9,7 @@ export interface CellContentProps {
   readonly isDate?: boolean | undefined
 }
 
-/** Renders timestamps as live ages and other values as text. */
+/** Renders timestamps as live ages and other values as text. In `3 (5m ago)`, the age is dimmed. */
 export function CellContent({ cell, isDate = false }: CellContentProps) {
   if (cell === null || cell === undefined || cell === '') return null
   if (typeof cell === 'object') return <AgeCell cell={cell} />

@@ -6,12 +6,12 @@ import type { DisplayColumn } from './columns.ts'
 import { MetricRenderer } from './MetricRenderer.ts'
 import styles from './VirtualTable.module.css'
 
-/** The DOM structure of a cell. `bracket` is text with a dimmed part in parentheses, like `3 (5m ago)`. */
+/** The DOM structure of a cell. `textWithAge` has a dimmed age in parentheses, like `3 (5m ago)`. */
 type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'bracket' | 'metric' | 'custom'
 
 /**
- * Renders one cell. Nodes are created once per shape and updated in place, and unchanged text is not touched,
- * which minimizes browser layout work.
+ * Renders one cell. Nodes are created once per layout and updated in place, and unchanged text is skipped,
+ * which minimizes reflows.
  */
 export class CellRenderer {
   readonly element = document.createElement('div')

@@ -46,7 +46,7 @@ export class RowRenderer {
   ): void {
     if (index !== this.#index) {
       this.#index = index
-      this.element.setAttribute('aria-rowindex', String(index + 2))
+      this.element.setAttribute('aria-rowindex', String(index + 2)) // 1-based, after the header row.
       this.element.id = id
     }
     if (top !== this.#top) {

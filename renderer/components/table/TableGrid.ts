@@ -25,7 +25,7 @@ export interface GridProps extends RowRenderOptions {
   readonly setWindow: (window: RowWindow) => void
   readonly onOpen: (row: Row) => void
   readonly onCursorChange: (cursor: Cursor) => void
-  readonly reveal?: { readonly key: string } | undefined
+  readonly reveal?: { readonly key: string } | undefined // Each new object scrolls that row into view.
 }
 
 export interface GridHost {
@@ -53,7 +53,7 @@ const emptyProps: GridProps = {
 const initialWindow: RowWindow = { start: 0, count: 120 }
 
 /**
- * Renders the visible rows directly to the DOM. React renders only the table's frame, because reconciling
+ * Renders the visible rows directly to the DOM. React renders only the surrounding UI, because reconciling
  * hundreds of cells 60 times a second costs more than writing them.
  */
 export class TableGrid {

@@ -82,7 +82,7 @@ export function VirtualTable(props: VirtualTableProps) {
   const isRendering = useRef(false)
   useLayoutEffect(() => {
     if (scroller.current === null || body.current === null) return
-    // Render custom cells in the same frame as their rows.
+    // Render custom cells in the same frame as their rows. React does not allow flushSync in an effect.
     const onCustomCellsChange = (cells: readonly CustomCell[]): void => {
       if (isRendering.current) setCustomCells(cells)
       else flushSync(() => setCustomCells(cells))

@@ -54,6 +54,7 @@ it.each<[string, DisplayColumn, Cell, object]>([
     { type: 'age', head: '', tail: '', since: 1000 },
   ],
   [
+    // `head` is the normal text, and `tail` starts the dimmed part: `3 (5m ago)`.
     'splits a parenthesized age from its prefix',
     createColumn('Restarts'),
     { prefix: '3 (', since: 1000, suffix: ' ago)' },

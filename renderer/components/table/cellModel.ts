@@ -12,7 +12,7 @@ export type CellModel =
   | { readonly type: 'chip'; readonly text: string; readonly tone: Tone }
   | { readonly type: 'name'; readonly text: string; readonly isDeleting: boolean }
   | { readonly type: 'context'; readonly id: string; readonly text: string; readonly color: number }
-  /** `head` is followed by dimmed text that starts at `tail`, as in `3 (5m ago)`. */
+  /** In `3 (5m ago)`, `label` is `3 `, `agePrefix` is `(` and `suffix` is ` ago)`. The age is dimmed. */
   | {
       readonly type: 'age'
       readonly head: string

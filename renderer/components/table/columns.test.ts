@@ -92,6 +92,7 @@ describe('fitWidths', () => {
 })
 
 it('gives duplicate columns unique keys that are stable when columns are added', () => {
+  // The last name imitates a generated key, and must not collide with one.
   const duplicates = getDisplayColumns(
     [column('Name'), column('State'), column('State'), column('0 cell State')],
     options,

@@ -95,7 +95,7 @@ function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0)
 }
 
-/** The rows from `first` to `last` (exclusive) are drawn. */
+/** The row indexes to render. `last` is exclusive. */
 export interface RowRange {
   readonly first: number
   readonly last: number

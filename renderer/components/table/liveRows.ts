@@ -46,7 +46,7 @@ export class RowFeed implements LiveRows {
   }
 
   #emit(): void {
-    this.close()
+    this.close() // Only cancels the pending timer.
     this.#lastEmitted = this.#current
     this.#lastEmittedAt = this.#clock.elapsed()
     this.#onChange(this.#current)

@@ -15,7 +15,7 @@ export interface LocalRow {
 
 const collator = new Intl.Collator('en', { numeric: true })
 
-/** Sorts by a column, then by namespace and name. Ages sort newest first, and empty values last. */
+/** Sorts by a column, then namespace and name. Dates sort by age, and empty values always come last. */
 export function sortRows(
   rows: readonly LocalRow[],
   columns: readonly Column[],

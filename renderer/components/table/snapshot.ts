@@ -13,7 +13,7 @@ export interface TableSnapshot {
   readonly changesPerSecond: number
   /** Set if the whole view failed, such as for an invalid selector. */
   readonly error: AppErrorBody | null
-  /** False before the first frame. */
+  /** False until the main process sends the first `TableFrame`. */
   readonly isLoaded: boolean
   /** Delivers row updates that bypass React. Absent for static rows. */
   readonly live?: LiveRows

@@ -19,12 +19,12 @@ function tick(): void {
   for (const listener of [...listeners]) listener()
 }
 
-/** Formats the age of a timestamp in milliseconds. Re-renders only when the text changes. */
+/** Formats the time elapsed since a timestamp (epoch ms). Re-renders only when the text changes. */
 export function useAge(since: number): string {
   return useSyncExternalStore(subscribe, () => formatDuration(Date.now() - since))
 }
 
-/** A ticking age. One timer serves every age on the page. */
+/** An age that updates every second. All instances share one timer. */
 export function Age({ since }: { readonly since: number }) {
   const text = useAge(since)
   return <time title={formatTimestamp(since)}>{text}</time>

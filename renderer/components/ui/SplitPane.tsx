@@ -12,7 +12,7 @@ export interface SplitPaneProps {
   readonly second: ReactNode | null
   /** The initial size of the second pane. */
   readonly initialPercent?: number
-  /** Adds buttons that maximize either pane of a list/details layout. */
+  /** Adds buttons that maximize either pane. They call the first pane "list" and the second "details". */
   readonly isExpandable?: boolean
 }
 

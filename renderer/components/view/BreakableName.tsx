@@ -1,7 +1,7 @@
 import { Fragment } from 'react'
 import { visibleText } from '#shared/kube/index.ts'
 
-/** Lets a long name wrap after dots, dashes and slashes, and at camelCase boundaries. */
+/** Lets a long name wrap after any of `-./:_`, and at camelCase boundaries. */
 export function BreakableName({ name }: { readonly name: string }) {
   const parts = splitName(visibleText(name))
   return parts.map((part, index) => (

@@ -42,7 +42,7 @@ export interface ManifestViewOptions extends YamlTextEditorOptions {
   readonly onProblems: (problems: readonly EditorProblem[]) => void
 }
 
-/** Validation is debounced, for longer if the text is long. */
+/** Validation delays. Long documents use the longer one. */
 const debounceMs = 120
 const longDebounceMs = 450
 const longTextLength = 200_000

@@ -12,7 +12,7 @@ const mark = new LineEndingMarker()
 
 export const setMixedEndings = StateEffect.define<readonly number[]>()
 
-/** Tracks these line endings through edits, and drops them when their lines are deleted. */
+/** Tracks non-default line endings through edits, and drops them when their lines are deleted. */
 export const mixedEndingsField = StateField.define<RangeSet<LineEndingMarker>>({
   create: () => RangeSet.empty,
   update: (endings, { effects, changes, docChanged }) => {

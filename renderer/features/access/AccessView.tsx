@@ -39,6 +39,7 @@ function toQuery({ tab, verb, resource, name, namespace, subject }: AccessParams
 }
 
 interface AccessViewProps extends ContextProps {
+  /** The route parameters. */
   readonly place: AccessParams
 }
 

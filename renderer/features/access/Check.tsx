@@ -59,9 +59,7 @@ function getVerdict(
     : { title: 'Forbidden by RBAC', tone: 'bad', note }
 }
 
-/**
- * Shows whether a subject can make a request and, if not, the nearest grants and a role that would allow it.
- */
+/** Shows whether a subject can make a request. If not, lists similar grants and suggests a role. */
 export function Check({ context, result, onChange, isIncomplete }: TabProps<AccessCheckResult>): ReactNode {
   const { identity, request, isAllowed, grant, review, nearestGrants, draft } = result
   const { title, tone, note } = getVerdict(result, isIncomplete)

@@ -28,6 +28,7 @@ export function FlowControl({
       ),
     [schemas],
   )
+  // `match` is an error message if the query is incomplete.
   const matched = typeof match === 'object' ? schemas.find(({ name }) => name === match?.name) : undefined
   const throttled = schemas.find(({ uid }) => uid !== '' && uid === params.schema)
   const key = (throttled ?? matched)?.name

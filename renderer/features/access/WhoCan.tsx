@@ -31,7 +31,7 @@ function summarizeList(values: readonly string[]): string {
   return unique.slice(0, 2).join(', ') + (unique.length > 2 ? ` +${unique.length - 2}` : '')
 }
 
-/** Returns one row per scope. */
+/** Returns one row per scope, keyed by `<scope index> <subject key>`. */
 function toRows(subject: AllowedSubject): readonly LocalRow[] {
   const { kind, namespace, scopes } = subject
   const name = namespace === '' ? subject.name : `${namespace}/${subject.name}`

@@ -43,7 +43,7 @@ export function buildPermissionGrid(
     const title =
       (target.resource === '*' ? wildcardTitle : path === '*' ? 'All URLs' : text) +
       (name === '' ? '' : ` "${name}"`)
-    // Namespaces first, then cluster-wide resources, then URLs.
+    // The ID is also the sort key: namespaced rows first, then cluster-wide rows, then URLs.
     const id = [path !== '' ? 2 : namespace === '' ? 1 : 0, namespace, text, name].join('\n')
     rows.set(id, {
       id,

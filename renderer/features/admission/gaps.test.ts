@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { formatGaps, mentionsResource } from './gaps.ts'
 
+// A gap is an error from a failed read, which leaves a result incomplete.
 const forbidden = (resource: string, scope = 'at the cluster scope'): AppErrorBody => ({
   kind: 'denied',
   message: `${resource}.admissionregistration.k8s.io is forbidden: User "viewer" cannot list resource "${resource}" in API group "admissionregistration.k8s.io" ${scope}`,

@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { SourceNote } from '#shared/kube/index.ts'
 
-/** True if the data has stopped updating. Such data is never shown in green. */
+/** True if the data has stopped updating. Stale data must not be shown as healthy. */
 export function isStale(sources: readonly SourceNote[], error: AppErrorBody | null): boolean {
   return error !== null || sources.some(({ state }) => state === 'stale')
 }

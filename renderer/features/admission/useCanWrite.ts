@@ -1,7 +1,7 @@
 import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 
-/** Returns whether the context is writable and the user is allowed at least one of the verbs. */
+/** Whether the context is writable and any of the verbs is allowed. A failed check counts as allowed. */
 export function useCanWrite(context: ContextId, ref: ObjectRef | null, verbs: readonly string[]): boolean {
   const entry = useContextEntry(context)
   const target = ref !== null && entry?.origin !== 'snapshot' && !entry?.isReadOnly ? ref : null

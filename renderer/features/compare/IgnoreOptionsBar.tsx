@@ -5,7 +5,7 @@ import { ownValue } from '#shared/kube/index.ts'
 import styles from './Compare.module.css'
 import { setIgnoredPaths, setIgnoreToggles, useIgnoreOptions, useIgnoreRules } from './ignoreOptions.ts'
 
-/** Controls which fields a comparison ignores. */
+/** Controls which fields a comparison ignores. An empty `kind` stands for all kinds. */
 export function IgnoreOptionsBar({ kind }: { readonly kind: string }) {
   const { serverFields, defaults, paths } = useIgnoreOptions(kind)
   const [isOpen, setIsOpen] = useState(false)

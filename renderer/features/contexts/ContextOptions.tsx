@@ -19,6 +19,7 @@ const colorIndexes = Array.from({ length: 12 }, (_, index) => index)
 export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
   const settings = useSettings()
   if (settings === null) return null
+  // The settings file stores read-only contexts as `protectedContexts` (name patterns) and `protectedIds`.
   const readOnlyPattern = settings.protectedContexts.find(candidate =>
     matchesContextName(candidate, entry.name),
   )

@@ -21,7 +21,7 @@ export function ContextsView() {
   const [detailsOverride, setDetailsOverride] = useState<boolean | null>(null)
   const { hasSelection, onSelectionChange } = useDelayedSelection()
   const isWide = useMinWidth(minDetailsWidth)
-  // Unless the user has toggled the details pane, show it only when a row is selected.
+  // Unless the user has toggled the details pane, show it only for a selected row in a wide window.
   const hasDetails = detailsOverride ?? (hasSelection && isWide)
   const opener = useOpenContext()
   if (list === null) return null

@@ -16,7 +16,7 @@ export interface ContextActionOptions {
   readonly configure: (entry: ContextEntry) => void
 }
 
-/** Returns the menu entries for a context. */
+/** The stored settings `protectedContexts` (name patterns) and `protectedIds` list the read-only contexts. */
 export function getContextActions(options: ContextActionOptions): readonly MenuEntry[] {
   const { entry, session, open, configure } = options
   const settings = currentSettings()
@@ -94,7 +94,7 @@ export function setContextAlias(context: ContextId, alias: string): void {
   saveSettings({ contextAliases: alias === '' ? others : { ...others, [context]: alias } })
 }
 
-/** @param color null derives the color from the context name */
+/** A null `color` derives it from the context name. The stored key `colours` keeps its released spelling. */
 export function setContextColor(context: ContextId, color: number | null): void {
   const { [context]: _removed, ...others } = currentSettings()?.colours ?? {}
   saveSettings({ colours: color === null ? others : { ...others, [context]: color } })

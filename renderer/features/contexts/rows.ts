@@ -39,7 +39,6 @@ const signInLabels = {
   none: 'none',
 }
 
-/** Returns the label of a context's authentication method. */
 export function getSignInLabel({ signIn }: ContextEntry): string {
   return signIn.type === 'exec' ? `exec: ${signIn.command}` : signInLabels[signIn.type]
 }
@@ -126,7 +125,7 @@ export function buildContextRows(
     columnIndex < 0
       ? collator.compare(a.name, b.name)
       : sort.column === 'Last opened'
-        ? a.created - b.created
+        ? a.created - b.created // `toRow` stores the last opened time in `created`.
         : collator.compare(String(a.cells[columnIndex] ?? ''), String(b.cells[columnIndex] ?? ''))
   const sampleIds = new Set(entries.filter(({ origin }) => origin === 'sample').map(({ id }) => id))
   const sortGroup = (row: Row) => Number(sampleIds.has(row.key))

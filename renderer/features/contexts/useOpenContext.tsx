@@ -7,7 +7,7 @@ import type { ContextEntry } from '#shared/ipc/index.ts'
 import styles from './Contexts.module.css'
 
 export interface ContextOpener {
-  /** Opens a context, or first shows a dialog if it is invalid or needs confirmation. */
+  /** Opens a context, or first shows a dialog if it is invalid or needs the user's consent. */
   readonly open: (entry: ContextEntry) => void
   readonly pendingEntry: ContextEntry | null
   readonly consent: () => void
@@ -15,7 +15,7 @@ export interface ContextOpener {
 }
 
 /**
- * Opens contexts, handling invalid entries and confirmation prompts. Navigates to the opened context unless
+ * Opens contexts, handling invalid entries and consent prompts. Navigates to the opened context unless
  * `skipNavigation` is set.
  */
 export function useOpenContext({

@@ -3,7 +3,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { appendFrame, emptyLog, type LogState } from './logLines.ts'
 
-/** Streams the application log. Frames are incremental, so none may be skipped. */
+/** Streams the application log. Each frame has only the new lines, so every frame must be appended. */
 export function useLog(isOpen: boolean): LogState & { readonly error: AppErrorBody | null } {
   const [log, setLog] = useState(emptyLog)
   const [error, setError] = useState<AppErrorBody | null>(null)

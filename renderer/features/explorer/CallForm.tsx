@@ -155,7 +155,6 @@ const contentTypeLabels: readonly (readonly [RegExp, string])[] = [
   [/text\/plain/, 'Text'],
 ]
 
-/** Returns a short label for a content type. */
 function getContentTypeLabel(type: string): string {
   return contentTypeLabels.find(([pattern]) => pattern.test(type))?.[1] ?? type
 }

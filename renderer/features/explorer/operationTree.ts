@@ -44,10 +44,10 @@ export function buildOperationRows(
   return toRows(operations, 0)
 }
 
-/** The branch of non-resource endpoints, such as health and discovery. */
+/** The ID and title of the group of non-resource endpoints, such as health and discovery. */
 const serverTitle = 'Server'
 
-/** Returns the IDs of an operation's ancestor branches. */
+/** Returns the IDs of the groups that contain an operation, such as `apps/v1` and `apps/v1 deployments`. */
 export function getAncestorIds({ group, version, resource, subresource }: ApiOperationSummary): string[] {
   if (resource === '') return [serverTitle]
   const api = version === '' ? serverTitle : `${group || 'core'}/${version}`

@@ -30,7 +30,7 @@ export type ResponseState =
       readonly messages: ChannelFrame['messages']
       readonly sendInput: (text: string) => void
     }
-  | { readonly type: 'planned' }
+  | { readonly type: 'planned' } // A write, which opens the review dialog instead of being sent.
 
 export interface RequestSender {
   readonly state: ResponseState

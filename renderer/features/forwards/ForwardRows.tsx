@@ -30,6 +30,7 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
         </td>
         <td>
           {ports.map(port => (
+            // `asked` is the port name or number that the user requested.
             <PortMapping key={port.asked} address={address} port={port} isOpen={isListening(forward)} />
           ))}
         </td>

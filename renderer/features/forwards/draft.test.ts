@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { createDraft, isDraftValid, toPortRequests, validateDraft } from './draft.ts'
 
+/** `asked` is the stored field name for the requested remote port. */
 const port = (requested: string, local: number, protocol = 'TCP') => ({
   asked: requested,
   remote: 8080,

@@ -2,7 +2,7 @@ import type { ForwardChoices } from '#shared/ipc/index.ts'
 
 /** The form state of one port. */
 export interface PortDraft {
-  /** The remote port's number or name. */
+  /** The remote port's number or name. Called `asked` in requests and saved settings. */
   readonly requested: string
   readonly isSelected: boolean
   /** The local port as entered. Empty means any free port. */
@@ -66,10 +66,7 @@ export function isDraftValid({ localPorts, customRemote, customLocal, isEmpty }:
   return localPorts.size === 0 && customRemote === undefined && customLocal === undefined && !isEmpty
 }
 
-/**
- * Converts the draft to the request format. `asked` is the remote port's number or name, and local port 0
- * means any free port.
- */
+/** Converts the draft to the request format, in which local port 0 means any free port. */
 export function toPortRequests({ ports, custom }: Draft): { asked: string; local: number }[] {
   const selected = ports.filter(({ isSelected }) => isSelected)
   const remote = custom.remote.trim()

@@ -20,7 +20,7 @@ const columns = [
   column('Updated', 'date'),
   column('Message'),
 ]
-/** In a narrow window, drop columns to make room for the message. The release page shows them. */
+/** Drops Revision through Updated to fit the message in a narrow window. The release page shows them. */
 const dropOptionalColumns = <Cell,>(cells: readonly Cell[]): readonly Cell[] => cells.toSpliced(3, 4)
 const narrowColumns = dropOptionalColumns(columns)
 const byName = { column: 'Name', descending: false }

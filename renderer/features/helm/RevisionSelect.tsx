@@ -4,7 +4,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { HelmRevision } from '#shared/ipc/index.ts'
 import { formatStatus } from './status.tsx'
 
-/** The revision that a tab shows. */
+/** Props of the Helm release tabs that show one revision. */
 export interface RevisionProps extends ContextProps {
   readonly revision: HelmRevision
   readonly reveal: boolean // Whether secret values are shown.

@@ -13,9 +13,9 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { formatBytes, pluralize } from '#shared/text/index.ts'
 
 export interface SaveDialogProps {
-  readonly session: string
+  readonly session: string // The ID of the log session.
   readonly isFiltered: boolean
-  readonly hasSources: boolean
+  readonly hasSources: boolean // Whether to include Pod and container names by default.
   readonly onClose: () => void
 }
 

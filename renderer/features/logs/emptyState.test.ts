@@ -33,7 +33,7 @@ const createInput = (overrides: Partial<EmptyLogsInput>): EmptyLogsInput => ({
     target: { type: 'selector', namespace: 'shop', labelSelector: 'app=web' },
     options: defaultLogOptions,
     filter: defaultLogFilter,
-    looks: defaultLogDisplay,
+    looks: defaultLogDisplay, // The released name of the display options.
   },
   targetLabel: 'Deployment web',
   stats,
@@ -50,6 +50,7 @@ it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
   ['the snapshot has no matching Pod', { isSnapshot: true }, 'No containers yet', /snapshot has no Pods/],
   [
     'the snapshot contains no logs',
+    // `NotInDump` is the released error reason for data that a snapshot lacks.
     { error: { kind: 'gone', reason: 'NotInDump', message: 'The snapshot has no log files.' } },
     'No logs in this snapshot',
     /no log files/,

@@ -18,7 +18,6 @@ export interface EmptyLogsState {
   readonly detail: string
   readonly tone?: Tone | undefined
   readonly causes?: readonly string[] | undefined
-  /** True for loading states. */
   readonly isTransient: boolean
   /** True if there are lines, but the filter hides all of them. */
   readonly canClear: boolean

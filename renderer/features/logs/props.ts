@@ -15,7 +15,7 @@ export interface LogViewerProps extends ContextProps {
   readonly cursor: CursorState
   readonly mode: FollowMode
   readonly isDetailOpen: boolean
-  readonly moveAction: { readonly label: string; readonly open: () => void }
+  readonly moveAction: { readonly label: string; readonly open: () => void } // Moves to a tab or the dock.
   readonly onChange: (patch: Partial<Omit<LogParams, 'target'>>) => void
   readonly actions: LogActions
 }

@@ -112,7 +112,7 @@ function createActions(getContext: () => LogActionContext): LogActions {
   return actions
 }
 
-/** Returns the action for a shortcut. Keys pressed in inputs, menus and dialogs are ignored. */
+/** Maps a shortcut ID to its action. Keys pressed in inputs, menus and dialogs are ignored. */
 function getKeyAction(
   event: KeyboardEvent,
   root: HTMLElement | null,

@@ -19,10 +19,7 @@ export interface LogSessionState extends LogFeedState {
 
 const noSources: readonly LogSource[] = []
 
-/**
- * Follows a target's logs with the given filter and search.
- * @param hidden the IDs of sources to exclude
- */
+/** Follows a target's logs with the given filter and search. `looks` holds the display options. */
 export function useLogSession(
   context: ContextId,
   { target, options, filter, looks: display }: LogParams,

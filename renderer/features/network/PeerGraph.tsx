@@ -29,7 +29,7 @@ export function PeerGraph({ result, onChange, focus, isLoading }: PeerGraphProps
   )
   // Select the center node by default. The graph scrolls to the selection, so that node starts in view.
   const selected = selection?.focus === focus ? selection.id : 'subject'
-  const peers = isLoading ? undefined : result.peers
+  const peers = isLoading ? undefined : result.peers // A string is an error message.
   const groups = useMemo(() => (typeof peers === 'object' ? [buildGraphGroup(peers)] : []), [peers])
   const options = useMemo(
     () => toSearchOptions([...result.workloads, ...result.policies]),

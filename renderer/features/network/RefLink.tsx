@@ -13,7 +13,7 @@ interface RefLinkProps extends ContextProps {
   readonly target: PeerRef
 }
 
-/** A link to a workload or policy. Addresses, and kinds that the cluster does not serve, are plain text. */
+/** A link to a workload or policy. CIDRs, and kinds that the cluster does not serve, are plain text. */
 export function RefLink({ context, target }: RefLinkProps): ReactNode {
   const resources = useDiscovery(context)?.resources
   if ('cidr' in target) return visibleText(target.cidr)

@@ -24,7 +24,7 @@ export interface KeyPanelProps {
   readonly onRename: (to: string, bytes: KeyBytes) => void
 }
 
-/** The editor and actions for one key. The value is loaded only on demand. */
+/** The editor and actions for one ConfigMap or Secret key. The value is loaded only on demand. */
 export function KeyPanel({
   keyRef,
   row,

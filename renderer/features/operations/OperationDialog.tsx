@@ -176,7 +176,7 @@ function usePlanning(request: OperationDialogRequest, onClose: () => void) {
   const nextSignal = useRequestSignal()
   const onCloseRef = useLatest(onClose)
   const run = useSelectedRun()
-  const isSent = useRef(run).current !== run // Confirming the review selects a new run.
+  const isSent = useRef(run).current !== run // Confirming starts and selects a new run.
   const isHidden = useReview() !== null || isSent
   useEffect(() => {
     if (isSent) onCloseRef.current()

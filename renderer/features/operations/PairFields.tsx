@@ -10,7 +10,7 @@ export interface Pair {
 
 export const emptyPair: Pair = { key: '', value: '' }
 
-/** Tracks a key-value pair being entered. Blocks the review until the pair is added or cleared. */
+/** Tracks a key-value pair being entered. The form is invalid until the pair is added or cleared. */
 export function usePair(field: string, onProblem: FormProps['onProblem']) {
   const [pair, setPair] = useState(emptyPair)
   const change = (next: Pair) => {
@@ -32,7 +32,7 @@ export interface PairFieldsProps {
   readonly onSubmit: () => void
 }
 
-/** Key and value of a label, an annotation or a taint. */
+/** Inputs for the key and value of a label, an annotation or a taint. */
 export function PairFields({ pair, problems, onChange, onSubmit }: PairFieldsProps) {
   const keyInput = useRef<HTMLInputElement>(null)
   return (

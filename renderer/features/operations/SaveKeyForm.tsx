@@ -18,7 +18,7 @@ interface SaveKeyFormProps {
   readonly onClose: () => void
 }
 
-/** Saves a key's stored value to a file, byte for byte. */
+/** Saves the value of a Secret or ConfigMap key to a file, byte for byte. */
 export function SaveKeyForm({ keyRef, onClose }: SaveKeyFormProps) {
   const [folder, setFolder] = useState(lastFolder)
   const [savedPath, setSavedPath] = useState('')

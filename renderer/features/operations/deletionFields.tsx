@@ -2,7 +2,6 @@ import { Select } from '#renderer/components/ui/index.ts'
 import type { FormProps } from './form.ts'
 import { NumberField, type NumberFieldProps } from './NumberField.tsx'
 
-/** The `propagationPolicy` options for a deletion. */
 const propagations = [
   { id: 'Background', label: 'Background', detail: 'Deletes the owner first, then its dependents.' },
   { id: 'Foreground', label: 'Foreground', detail: 'Deletes the dependents first, then the owner.' },
@@ -20,6 +19,7 @@ export function PropagationSelect({ operation, onChange }: FormProps<'delete' | 
   )
 }
 
+/** As in kubectl, -1 means the object's default grace period. */
 export function GracePeriodField(props: Omit<NumberFieldProps, 'label' | 'min' | 'max'>) {
   return <NumberField label="Grace period (seconds)" min={-1} max={86_400} {...props} />
 }

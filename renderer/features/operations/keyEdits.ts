@@ -4,7 +4,7 @@ import type { KeyBytes } from './keyBytes.ts'
 
 export type KeyChanges = Extract<Operation, { readonly type: 'keys' }>['set']
 
-/** A row in the key list. */
+/** A data key of a ConfigMap or Secret, as a row in the editor. */
 export interface KeyRow {
   readonly key: string
   readonly bytes: number

@@ -81,7 +81,7 @@ interface UnavailableNoticeProps {
   readonly plural: string
 }
 
-/** Explains why a source has no data: it is forbidden, not served or still loading. */
+/** Explains why a source has no data: it is unreadable, not served or still loading. */
 export function UnavailableNotice({ source, plural }: UnavailableNoticeProps) {
   const { state, error } = source
   if (state === 'notServed') return <CardNote>{`This cluster does not serve ${plural}.`}</CardNote>

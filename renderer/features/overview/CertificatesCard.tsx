@@ -110,7 +110,7 @@ function renderName(context: ContextId, certificate: ClusterCertificate) {
 function ConnectionNote({ connection }: Pick<ControlPlane['certificates'], 'connection'>) {
   switch (connection) {
     case '':
-    case 'plain':
+    case 'plain': // HTTP without TLS.
       return null
     case 'notVerified':
       return (

@@ -24,8 +24,8 @@ const maxCollapsedAffected = 2
 const maxCollapsedChain = 3
 
 /**
- * A row for one cluster problem. Expanding it shows the objects involved, the supporting messages
- * (`evidence`) and the suggested fix.
+ * A row for one cluster problem, with its `chain` of causes and the objects it affects. Expanding the row
+ * shows the supporting messages (`evidence`) and the suggested fix.
  */
 export const ProblemRow = memo(function ProblemRow({ context, problem }: ProblemRowProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false)

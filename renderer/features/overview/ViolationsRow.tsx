@@ -5,7 +5,7 @@ import { addressOf } from '#renderer/routing/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { CardLink } from './Card.tsx'
 
-/** Links to the total violation count. Renders nothing if there are no violations. */
+/** Shows the total violation count as a link. Renders nothing if there are no violations. */
 export function ViolationsRow({ context }: ContextProps): ReactNode {
   const summary = useVisibleStream('violations.summary', { context }).value
   const counts = summary?.counts.filter(({ count }) => count > 0) ?? []

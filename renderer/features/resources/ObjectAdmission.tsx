@@ -12,10 +12,7 @@ import { FeatureSlots } from './featureSlots.ts'
 const query = { start: 0, count: 200 }
 const maxVisibleRows = 2
 
-/**
- * Returns notes that explain why the list may be incomplete. `gaps` holds messages about data that could not
- * be read.
- */
+/** Reported results come from a policy engine's own reports. `gaps` describes data that could not be read. */
 function getNotes({ rows, gaps, total }: ViolationsView): readonly string[] {
   const hasOnlyReportedResults = total > 0 && rows.every(({ source }) => source !== undefined)
   return [

@@ -18,7 +18,7 @@ export interface OperationAction {
   readonly id: OperationType
   readonly label: string
   readonly aliases: readonly string[]
-  readonly keys?: string
+  readonly keys?: string // The keyboard shortcut.
   /** Why the operation is unavailable in this context, or null. */
   readonly disabledReason: string | null
   /** Opens the dialog, or announces why the operation is unavailable. */

@@ -91,7 +91,7 @@ export function usePermissions(
   }
 }
 
-/** True only if the API server denied `create` in all the namespaces. One call can check at most 40. */
+/** True only if the API server denied `create` in all the namespaces. False for more than 40 namespaces. */
 export function useIsCreateDenied(context: ContextId, kind: Resource, namespaces: readonly string[]) {
   const create = { verb: 'create', group: kind.group, resource: kind.resource, subresource: '', name: '' }
   const checks = namespaces.map(namespace => ({ ...create, namespace }))

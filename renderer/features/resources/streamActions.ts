@@ -14,7 +14,7 @@ export interface StreamAction {
   /** A standalone title that includes the object's name, e.g. `Shell in web-0`. */
   readonly title: string
   readonly aliases: readonly string[]
-  readonly keys?: string
+  readonly keys?: string // The keyboard shortcut.
   readonly action?: ActionId // The keyboard command that runs this action.
   /** Why the action is unavailable in this context, or null. */
   readonly disabledReason: string | null

@@ -8,7 +8,7 @@ import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import { Patterns } from './Patterns.tsx'
 import { Note, SettingsList, SettingsRow } from './SettingsList.tsx'
 
-/** Edits name patterns and per-context settings. In stored setting keys, `protected` means read-only. */
+/** Edits name patterns and per-context settings. The stored `protected*` keys mean read-only. */
 export function ContextsSection() {
   const settings = useSettings()
   const contexts = useContextList()?.contexts ?? []
@@ -51,7 +51,7 @@ function PerContextSettings({ settings, contexts }: PerContextSettingsProps) {
     ...Object.keys(settings.contextAliases),
     ...Object.keys(settings.colours),
     ...Object.keys(settings.defaultNamespaces),
-    ...settings.consents,
+    ...settings.consents, // Contexts allowed to use credentials from another file.
   ])
   const nameOf = (id: ContextId) => entries.get(id)?.label ?? id
   const collator = new Intl.Collator(undefined, { numeric: true })

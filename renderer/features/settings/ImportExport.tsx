@@ -35,7 +35,7 @@ export function ImportExport({ settings }: { readonly settings: Settings }) {
 
 async function importSettings(text: string) {
   const parsed = parseImport(text)
-  if (typeof parsed === 'string') return parsed
+  if (typeof parsed === 'string') return parsed // An error message for the dialog.
   await changeSettings(parsed)
   announce('Settings imported')
   return undefined

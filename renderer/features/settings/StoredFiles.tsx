@@ -100,7 +100,7 @@ function StoredFileRow({ item, counts, onCleared }: StoredFileRowProps) {
     await engine.call('settings.clear', { category }).then(() => announce(`${title}: cleared`), announceError)
     onCleared()
   }
-  // An empty or unreachable settings file is invalid, and must be resettable.
+  // An empty or unreadable settings file is invalid, and must be resettable.
   const isEmpty =
     category === 'settings'
       ? files === 0 && problem === null

@@ -4,7 +4,7 @@ import type { Settings } from '#shared/ipc/index.ts'
 /** Only preferences are exported. Consents and machine- or session-specific state are not. */
 type SettingCategory = 'preference' | 'consent' | 'local'
 
-/** Exhaustive, so that every new setting must be classified. */
+/** Exhaustive, so that every new setting must be classified. Keys keep their spelling in settings.json. */
 export const settingCategories: Readonly<Record<keyof Settings, SettingCategory>> = {
   theme: 'preference',
   density: 'preference',

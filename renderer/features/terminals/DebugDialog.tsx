@@ -18,7 +18,7 @@ import { LeftoverPods } from './LeftoverPods.tsx'
 import { openDebugTerminal } from './openTerminal.ts'
 
 export interface DebugDialogProps extends ContextProps {
-  /** A pod, or a node. */
+  /** The Pod or node to debug. */
   readonly objectRef: ObjectRef
   readonly onClose: () => void
 }

@@ -37,6 +37,7 @@ export function ShellDialog(props: ShellDialogProps) {
   const entry = useContextEntry(context)
   const blockedReason = getStreamDisabledReason(entry)
   const isPod = objectRef.resource.group === '' && objectRef.resource.resource === 'pods'
+  // Reuses the port forward lookup, which lists a workload's Pods in order of preference.
   const choices = useCall(
     'forwards.choices',
     isPod || blockedReason !== null ? null : { context, ref: objectRef },
@@ -153,7 +154,7 @@ function ContainerPicker(props: ContainerPickerProps) {
   )
 }
 
-/** Init containers have usually exited, so they are offered only while running. */
+/** A container must be running, except that regular containers are always offered for a shell. */
 function isUsable({ kind, isRunning }: PodContainer, mode: 'shell' | 'attach'): boolean {
   return isRunning || (kind === 'container' && mode === 'shell')
 }

@@ -43,7 +43,7 @@ export function TerminalPanel({ terminal, onClose }: TerminalPanelProps) {
           matches={state.matches}
           onFind={handle.find}
           onClose={() => {
-            handle.find('', false, false)
+            handle.find('', false, false) // Clears the highlights.
             updateAndFocus({ isSearchOpen: false })
           }}
         />

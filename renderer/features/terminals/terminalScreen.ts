@@ -106,7 +106,7 @@ export class TerminalScreen {
 
   /** Resets modes that a program left enabled: the alternate screen, mouse tracking and a hidden cursor. */
   resetModes(): void {
-    // The callback runs after all pending output.
+    // CAN (0x18) cancels any unfinished escape sequence. The callback runs after all pending output.
     this.#terminal.write('\u0018', () => {
       const isAlternateScreen = this.#terminal.buffer.active.type === 'alternate'
       this.#terminal.write(`${isAlternateScreen ? '\u001b[?1049l' : ''}${resetSequence}`)
@@ -217,7 +217,7 @@ export class TerminalScreen {
     const { fontFamily = 'monospace', fontSize = 12 } = this.#terminal.options
     await document.fonts.load(`${fontSize}px ${fontFamily}`).catch(() => [])
     if (!this.#container.isConnected) return
-    this.#terminal.options.fontFamily = 'monospace'
+    this.#terminal.options.fontFamily = 'monospace' // Changing the font forces a remeasure.
     this.#terminal.options.fontFamily = fontFamily
     this.fit()
   }

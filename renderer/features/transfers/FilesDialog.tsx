@@ -22,12 +22,12 @@ import { Files } from './Files.tsx'
 import styles from './Transfers.module.css'
 
 export interface FilesDialogProps extends ContextProps {
-  /** A pod. */
+  /** The Pod whose files are shown. */
   readonly objectRef: ObjectRef
   readonly onClose: () => void
 }
 
-/** Browses the files of a pod's containers, and copies them from and to this machine. */
+/** Browses the files of a Pod's containers, and copies them to and from the local machine. */
 export function FilesDialog({ context, objectRef, onClose }: FilesDialogProps) {
   const blockedReason = getStreamDisabledReason(useContextEntry(context))
   const { value, error } = useStream(

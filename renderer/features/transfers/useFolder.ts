@@ -14,7 +14,6 @@ export interface FolderBrowser {
   readonly error: AppErrorBody | null
   /** -1 if there are no entries. */
   readonly activeIndex: number
-  /** The active entry. */
   readonly file: ContainerFile | null
   readonly select: (activeIndex: number) => void
   readonly navigate: (folder: string) => void

@@ -21,6 +21,7 @@ import {
   usageColumns,
 } from './rows.ts'
 
+/** `incomplete` lists Pods that lack requests or limits. */
 type Tab = 'nodes' | 'namespaces' | 'incomplete'
 
 /** Live requests, limits and usage by node and namespace. */

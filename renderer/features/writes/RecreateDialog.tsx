@@ -86,7 +86,7 @@ export function RecreateDialog({ context, plan, draftState, onCreate, onClose }:
 function useCreateDryRun(context: ContextId, draftState: DraftState) {
   const [text] = useState(draftState.text)
   const { value, error } = useCall('writes.plan', {
-    ...{ context, text, draft: draftState.draft?.id ?? null, namespace: '', leave: [] },
+    ...{ context, text, draft: draftState.draft?.id ?? null, namespace: '', leave: [] }, // Omit no fields.
     method: { type: 'create' },
     fieldValidation: 'Strict',
   })
@@ -105,6 +105,7 @@ function planDeletion(context: ContextId, ref: ObjectRef): Promise<Plan> {
   return engine.call('operations.plan', {
     context,
     targets: [ref],
+    // A `grace` of -1 uses the object's own grace period.
     operation: { type: 'delete', propagation: 'Foreground', grace: -1, preconditions: 'uid' },
   })
 }

@@ -4,7 +4,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import type { RunStep } from '#shared/ipc/index.ts'
 import styles from './Writes.module.css'
 
-/** Reveals the unmasked response on request. The main process discards it after one read. */
+/** Reveals a write's unmasked API response on demand. The main process discards it after one read. */
 export function RunResponse({ run, step }: { readonly run: string; readonly step: RunStep }) {
   const [text, setText] = useState<string | null>(null)
   const show = () => {

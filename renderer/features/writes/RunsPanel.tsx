@@ -7,7 +7,7 @@ import { visibleText } from '#shared/kube/index.ts'
 import { RunResult, review, undo } from './RunResult.tsx'
 import styles from './Writes.module.css'
 
-/** Shows the progress of applied changes and the result of each request. */
+/** Shows the progress of each run (an applied write plan) and the result of each of its requests. */
 export function RunsPanel() {
   const runs = useStream('writes.runs', {}).value
   const selectedId = useSelectedRun()
@@ -35,6 +35,7 @@ const runPhaseLabels = {
   failed: 'incomplete',
   cancelled: 'canceled',
 } as const
+/** A `held` step is temporarily blocked, for example by a PodDisruptionBudget. */
 const attentionPhases: ReadonlySet<string> = new Set(['failed', 'unknown', 'held'])
 
 interface RunDetailProps {

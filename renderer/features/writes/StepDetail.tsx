@@ -28,7 +28,7 @@ export interface StepLinks {
 export interface StepDetailProps {
   readonly links: StepLinks
   readonly step: PlanStep
-  /** All requests for the object, in order, if some only change field ownership. */
+  /** The step plus any ownership-only requests for the same object, in order. Defaults to just the step. */
   readonly requests?: readonly PlanStep[]
   /** True next to the editor, where space is limited and conflicts are listed separately. */
   readonly isSidePane?: boolean

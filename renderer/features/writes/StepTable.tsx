@@ -30,7 +30,7 @@ export function Steps({ steps, links, selection }: StepsProps) {
   return <StepDetail step={mainStep} links={links} requests={steps} isSidePane={selection === null} />
 }
 
-/** A filterable list of requests, with selection, dry run results and a detail view. */
+/** A filterable list of steps (one API request each), with selection, dry run results and a detail view. */
 function StepTable({ steps, links, selection }: StepsProps) {
   const [filter, setFilter] = useState('')
   const [detailIndex, setDetailIndex] = useState<number | null>(null)

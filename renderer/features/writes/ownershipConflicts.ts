@@ -4,7 +4,7 @@ import { type ObjectRef, refKey } from '#shared/kube/index.ts'
 /** `take` forces ownership. `leave` keeps the live value. `release` keeps it and also gives up ownership. */
 export type Decision = 'take' | 'leave' | 'release'
 
-/** A field owned by another field manager, and the user's resolution. */
+/** A field owned by another field manager, and the user's decision about it. */
 export interface OwnershipConflict extends FieldConflict {
   readonly key: string
   readonly kind: string

@@ -1,11 +1,11 @@
 import type { PlanStep } from '#shared/ipc/index.ts'
 
-/** Returns the steps to list in a review. Ownership-only steps are listed only if they fail. */
+/** Returns the steps to list in a review. Steps that only change field managers are listed if they fail. */
 export function getListedSteps(steps: readonly PlanStep[]): readonly PlanStep[] {
   return steps.filter(step => !step.isOwnershipOnly || step.problem !== undefined)
 }
 
-/** The only step of a plan that changes values, or null if there are several. */
+/** The plan's only listed step, or null unless there is exactly one. */
 export function getMainStep(steps: readonly PlanStep[]): PlanStep | null {
   const [first = null, ...rest] = getListedSteps(steps)
   return rest.length === 0 ? first : null

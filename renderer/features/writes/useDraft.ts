@@ -22,7 +22,7 @@ export interface DraftState {
   /** Counts user edits, excluding merges. */
   readonly editCount: number
   readonly change: (text: string) => void
-  /** Sets the merged text and rebases the draft onto the given resource version. */
+  /** Sets the merged text and rebases the draft. `undecided` lists fields with unresolved conflicts. */
   readonly applyMerge: (
     text: string,
     rebased: { resourceVersion: string; undecided: FieldPath[] },

@@ -13,6 +13,7 @@ import type { DraftState } from './useDraft.ts'
 export type Validation = DraftChoices['fieldValidation']
 export type Planner = ReturnType<typeof usePlanner>
 
+/** `name` is the write method. */
 const defaultChoices: DraftChoices = { name: 'apply', fieldValidation: 'Strict', namespace: '' }
 
 interface PlanResult {

@@ -1,4 +1,4 @@
-/** Transport callbacks. `frame` is called only between `ready` and `lost`. */
+/** Transport callbacks. `onFrame` is called only between `onReady` and `onDisconnect`. */
 export interface TransportEvents {
   /** Frames can now be sent. Called again after each reconnect. */
   ready(): void
@@ -9,7 +9,7 @@ export interface TransportEvents {
   rejected(): void
 }
 
-/** Carries text frames between this page and the engine. */
+/** Carries text frames between this page and the backend. */
 export interface Transport {
   start(events: TransportEvents): void
   /** Drops the frame if the transport is not ready. */

@@ -1,4 +1,4 @@
-/** Returns the row index that a navigation key moves to, or null for other keys. */
+/** Returns the row index that a navigation key or command (such as `nextRow`) moves to, or null. */
 export function getRowForKey(key: string, index: number, count: number): number | null {
   const target = getTargetIndex(key, index, 10, count)
   return target === null || count === 0 ? null : Math.max(0, Math.min(count - 1, target))

@@ -4,7 +4,7 @@ import { isMac } from './keyEvents.ts'
 export type Chord = string
 
 export interface Shortcut {
-  /** The action ID, which is also the key in the settings. Null if the shortcut cannot be changed. */
+  /** The action ID. Stored in the settings, so it is never renamed. Null if the keys cannot be changed. */
   readonly id: string | null
   /** The default keys. */
   readonly keys: readonly Chord[]

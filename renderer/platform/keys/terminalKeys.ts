@@ -19,13 +19,13 @@ export const keysInTerminals: ReadonlySet<Chord> = new Set([
 export function shouldBypassTerminal(event: KeyboardEvent): boolean {
   if (event.metaKey) return true
   const action = event.ctrlKey || (event.altKey && !isMac()) ? getBoundAction(event) : null
+  // These actions toggle and maximize the terminal's panel. Their IDs are stored in the settings.
   if (action === 'dock' || action === 'maximiseDock') return true
   const key = shortcutKey(event)
   const chord = hasMod(event) && !event.altKey && /^\d$/.test(key) ? `Mod ${key}` : chordOf(event)
   return chord !== null && keysInTerminals.has(chord)
 }
 
-/** Returns whether the event target is inside a terminal. */
 export function isInTerminal(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest('[data-terminal]') !== null
 }

@@ -1,4 +1,4 @@
-/** Live data from the engine: stream and call hooks, and the stores that last as long as the page. */
+/** React hooks for the engine's IPC calls and streams, and the app-wide stores built on them. */
 
 export { useCall, useSchema } from './call.ts'
 export { useContextLabels } from './contextLabels.ts'

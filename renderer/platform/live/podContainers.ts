@@ -8,7 +8,7 @@ export interface PodContainer {
   readonly isRunning: boolean
   readonly isTty: boolean
   readonly hasInput: boolean
-  /** The container's `workingDir`, or `/` if it is not set. */
+  /** The container's `workingDir`, or `/` if it is unset or relative. */
   readonly workingDir: string
 }
 

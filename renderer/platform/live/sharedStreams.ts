@@ -32,9 +32,7 @@ export function useFindings(context: ContextId | null): StreamState<FindingsView
   return useSharedStream('admission.findings', context)
 }
 
-/**
- * Tells the admission checks to read webhook serving certificates from Secrets, until the context is closed.
- */
+/** Checks webhook serving certificates by reading their Secrets until the context is closed. */
 export function readSecretsForFindings(context: ContextId): void {
   sharedStreams.get(`admission.findings ${context}`)?.stream?.update({ readSecrets: true })
 }

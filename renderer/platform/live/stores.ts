@@ -121,7 +121,7 @@ export function useTransfers(): readonly Transfer[] | null {
   return transfers(state => state.value?.transfers ?? null)
 }
 
-/** Write runs, including finished ones. Null until loaded. */
+/** Executions of write plans, including finished ones. Null until loaded. */
 export function useRuns(): readonly RunSummary[] | null {
   return runs(state => state.value)
 }

@@ -20,7 +20,7 @@ export function useIsViewActive(): boolean {
 }
 
 /**
- * Subscribes to a stream while the component is mounted. `null` params open nothing. When the params
+ * Subscribes to a stream while the component is mounted. Pass `null` params to skip it. When the params
  * change (compared as JSON), the stream is reopened and its value is cleared.
  *
  * @param options.updateWith the param that is sent as a stream update instead, which keeps the stream

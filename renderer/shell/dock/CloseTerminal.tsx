@@ -65,7 +65,7 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
   )
 }
 
-/** @param pod For example `Pod debug/node-debugger-x`. */
+/** @param podDescription For example `Pod debug/node-debugger-x`. */
 function formatDebugPodWarning(pod: string, node: string, context: string): string {
   return `${pod} was created for this terminal in ${context}. Until it is deleted, the Pod has access to node ${node}. To delete the Pod later, open “Debug shell…” on that node before you quit Gatehouse. You can also find the Pod by its label app.kubernetes.io/managed-by=gatehouse.`
 }

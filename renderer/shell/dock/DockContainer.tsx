@@ -13,7 +13,7 @@ export function DockContainer() {
   const isOpen = useDock(state => state.isOpen)
   const isMaximized = useDock(state => state.isMaximized)
   const height = useDock(state => state.height)
-  // Write results size to their content; logs and terminals use the full height.
+  // The tab with the results of writes fits its content. Other tabs use the full height.
   const fitsContent = useDock(state => state.activeKey === dockKey({ kind: 'runs' }))
   const wasOpen = useRef(false)
   if (isOpen) wasOpen.current = true

@@ -30,7 +30,7 @@ export interface EngineInput {
 
 const matchCache = new WeakMap<KubeObject, SignatureMatch | null>()
 
-/** Detects the products that own admission objects. Returns them sorted by name, with their objects. */
+/** Detects the engines (such as Kyverno) that own admission objects, sorted by name. Yields to pause. */
 export function* detectEngines({ objects, served, read }: EngineInput): Steps<readonly Engine[]> {
   const bySignature = new Map<Signature, { recognizedBy: string; objects: EngineObject[] }>()
   for (const object of objects) {
@@ -58,7 +58,7 @@ interface SignatureMatch {
   readonly evidence: string
 }
 
-/** Matches an object against the known product signatures. Returns null if none matches. */
+/** Matches an object against the known engine signatures. Returns null if none matches. */
 function matchSignature(object: KubeObject): SignatureMatch | null {
   const { name, labels } = identityOf(object)
   const webhooks = listOf(object.webhooks).map(fieldsOf)

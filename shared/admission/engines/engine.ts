@@ -107,7 +107,7 @@ export function isServedBy(policy: EnginePolicy, check: EngineCheck, webhook: We
   )
 }
 
-/** The check's namespace scope with the engine-wide exclusions. `isComplete` is false if those are unknown. */
+/** The check's namespace conditions plus engine-wide exemptions. Incomplete if the exemptions are unknown. */
 export function getNamespaceConditions(
   state: EngineState,
   policy: EnginePolicy,

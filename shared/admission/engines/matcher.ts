@@ -20,7 +20,6 @@ export interface UserRoles {
   readonly clusterRoles: readonly string[]
 }
 
-/** The input to a matcher. */
 export interface MatchSubject {
   readonly request: TraceRequest
   /** The new object, or the old one for a deletion. Null if unknown. */

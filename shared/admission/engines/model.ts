@@ -120,7 +120,7 @@ export interface EngineCheck {
   evaluate(context: EngineContext): readonly Outcome[]
 }
 
-/** Everything that was read from one cluster. */
+/** The Kyverno and Gatekeeper resources of one cluster. */
 export interface EngineState {
   readonly policies: readonly EnginePolicy[]
   /** Includes exceptions that name no existing policy. */
@@ -171,7 +171,7 @@ export type EnforcementPoint = 'admission' | 'audit' | 'test'
 export interface EngineOptions {
   /** The default is `admission`. */
   readonly point?: EnforcementPoint
-  /** Returns undefined for a query that has not run yet. The result then carries the query. */
+  /** Looks up a Rego result. If the query has not run yet, returns undefined and `Outcome.query` is set. */
   readonly rego?: (query: RegoQuery) => RegoResult | undefined
   /** Omits sub-expression values from traces, which speeds up evaluating many objects. */
   readonly omitValues?: boolean
@@ -244,7 +244,7 @@ export interface RegoProgram {
   readonly version: 'v0' | 'v1'
 }
 
-/** One evaluation of a template's `violation` rule. Plain data, so it can leave a worker. */
+/** One evaluation of a template's `violation` rule. Serializable, so a worker thread can post it. */
 export interface RegoQuery {
   /** Identifies the query for caching. */
   readonly key: string
@@ -261,5 +261,5 @@ export type RegoResult =
   | { readonly type: 'violations'; readonly messages: readonly string[] }
   /** The Rego does not compile, or fails at run time. */
   | { readonly type: 'error'; readonly message: string }
-  /** opa is missing, reached a limit, or the template needs a disabled built-in. */
+  /** The `opa` binary is missing or exceeded a limit, or the template needs a disabled built-in. */
   | { readonly type: 'unavailable'; readonly reason: string; readonly isOpaMissing?: boolean }

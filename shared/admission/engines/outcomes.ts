@@ -74,7 +74,7 @@ export function memoizeByObject<Source extends { readonly object: KubeObject }, 
 /** Keyed by content, so that a status update does not cause a recompilation. */
 const nativePrograms = new LRUCache<string, CompiledPolicy>({ max: 4000 })
 
-/** Compiles the `spec` of a ValidatingAdmissionPolicy. Kyverno's `validate.cel` and Gatekeeper use the API server's validator. */
+/** Compiles `spec` as a native ValidatingAdmissionPolicy, as Kyverno's `validate.cel` and Gatekeeper do. */
 export function compileAsNative(spec: Fields): CompiledPolicy {
   const key = goJson(spec)
   const object = { apiVersion: '', kind: 'ValidatingAdmissionPolicy', metadata: { name: '' }, spec }

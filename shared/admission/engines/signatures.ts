@@ -7,7 +7,6 @@ export interface Signature {
   readonly labels?: Readonly<Record<string, RegExp>>
   /** Name of the configuration or policy. */
   readonly object?: RegExp
-  /** Name of a webhook. */
   readonly webhook?: RegExp
   /** Name of the Service that is called. */
   readonly service?: RegExp

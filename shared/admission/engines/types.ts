@@ -1,6 +1,6 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
 
-/** A detected product that installs webhooks or policies. */
+/** A detected policy engine, or another product that installs webhooks or policies. */
 export interface Engine {
   /** e.g. `kyverno`. */
   readonly id: string

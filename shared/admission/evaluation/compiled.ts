@@ -43,7 +43,7 @@ export class CompiledPolicies {
   readonly #groupedBindings = new WeakMap<readonly KubeObject[], ReadonlyMap<string, readonly Binding[]>>()
   readonly #bindings = new ObjectCache<Binding>()
   readonly #webhooks = new ObjectCache<readonly CompiledWebhook[]>()
-  /** Keyed by minor version and source, because many webhooks use identical match conditions. */
+  /** Keyed by Kubernetes minor version and expression, because many webhooks share match conditions. */
   readonly #conditions = new LRUCache<string, Compiled>({ max: maxCacheEntries })
   readonly #compilers = new Map<number, PolicyCompiler>()
 

@@ -151,7 +151,7 @@ function validate(
 
 interface Messages {
   readonly results: readonly (ExpressionResult | null)[]
-  /** The error that invalidated all messages, or empty. */
+  /** Empty unless the cost budget ran out, which invalidates all messages. */
   readonly failure: string
   readonly traces: readonly ExpressionTrace[]
 }

@@ -138,7 +138,7 @@ function toExpressionResult(
       return { type: 'outOfBudget', message, trace: { field, source, result: { type: 'error', message } } }
     }
     default: {
-      const { query } = outcome
+      const { query } = outcome // An authorizer check that has no result.
       const target = query.kind === 'path' ? query.path : query.resource.resource
       const reason = formatter.isHidden
         ? 'an authorizer check has no result (details hidden because they may come from a Secret)'

@@ -27,6 +27,7 @@ const variables = [
   { name: 'hasTeam', expression: "'team' in object.metadata.labels" },
 ]
 
+/** Returns the field paths and operand values that explain why the validation failed, if it did. */
 function traceEvidence(expression: string, object: { readonly kind: string } = pod) {
   const { kind } = object
   const resource = `${kind.toLowerCase()}s`

@@ -46,7 +46,7 @@ const configMapRequest: TraceRequest = {
   oldObject: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 's', namespace: 'shop' } },
 }
 
-/** Finds any 8-character fragment of a secret value, even if encoded, reversed or in another case. */
+/** Finds 8-character fragments of a secret outside `source`, even if encoded, reversed or in another case. */
 function findLeaks(value: unknown, source: string): readonly string[] {
   const text = JSON.stringify(value).replaceAll(JSON.stringify(source).slice(1, -1), '')
   const leaks: string[] = []

@@ -79,7 +79,7 @@ export const findingIds = [
   'mutation-equivalent-version',
   'mutation-two-writers',
   'reinvocation-mutual',
-  // Declarations
+  // Invalid or deprecated configuration objects
   'duplicate-webhook-name',
   'deprecated-version',
   'declaration-refused',

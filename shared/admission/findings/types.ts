@@ -58,22 +58,22 @@ export interface Finding {
   readonly objects: readonly FindingObject[]
   /** Sentences with the observed values. Never empty. */
   readonly evidence: readonly string[]
-  /** Why the finding matters. */
+  /** Why the finding matters. The field name is part of the released JSON format. */
   readonly why: string
   readonly fix: Fix
   /** A documentation link, such as `docs/findings.md#service-missing`. */
   readonly docs: string
 }
 
-/** A finding attached to a webhook, policy or binding. The findings list adds its objects and fix. */
+/** The short form of a finding, shown on an inventory entry (a webhook, policy or binding). */
 export interface EntryFinding extends Pick<Finding, 'severity' | 'title'> {
   readonly id: FindingId | 'unchecked'
   /** A word or two, for a chip. */
   readonly label: string
   readonly detail: string
-  /** No rule can match a request. */
+  /** Set if none of the entry's rules can match a request. */
   readonly matchesNothing?: true
-  /** Set if every call to the webhook must fail. Holds the reason as a short phrase. */
+  /** The reason, as a short phrase, if every call to the webhook will fail. */
   readonly failure?: string
 }
 

@@ -12,7 +12,7 @@ import type { HealthEvent } from './types.ts'
 
 const maxEvents = 10
 
-/** Events keyed by their object's `KIND/NAMESPACE/NAME`, and by the webhook in their message (`/` if none). */
+/** Has each Event twice: by `kind/namespace/name`, and by the webhook its message names (`/` if none). */
 export type EventIndex = ReadonlyMap<string, readonly HealthEvent[]>
 
 export function indexEvents(events: readonly KubeObject[]): EventIndex {

@@ -6,7 +6,7 @@ const maxSeries = 20_000
 
 /** One scrape of the API server's `/metrics`. Keeps only the admission and conversion series. */
 export class AdmissionMetrics {
-  /** By `PHASE/WEBHOOK`, `conversion/CRD` or `policy/PHASE/POLICY`. */
+  /** Counters by `PHASE/WEBHOOK`, `conversion/CRD` or `policy/PHASE/POLICY`. */
   readonly series = new Map<string, Record<string, number>>()
   /** Identifies the API server process. Milliseconds since the epoch, or 0 if not reported. */
   startedAt = 0
@@ -49,7 +49,7 @@ export function addCounts(left: Counts, right: Counts, sign: 1 | -1 = 1): Counts
   return sum
 }
 
-/** The histogram bucket that contains a quantile, or null without calls. */
+/** The bounds, in seconds, of the histogram bucket that contains a quantile. Null if there were no calls. */
 export function quantile(counts: Counts, fraction: number): LatencyRange | null {
   const total = counts['le+Inf'] ?? 0
   if (total === 0) return null

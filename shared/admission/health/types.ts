@@ -19,7 +19,7 @@ export type ServingCertificate =
   | { readonly state: 'notChecked' }
 
 export interface ServingCertificateError {
-  /** Not signed by a CA in the bundle, or not valid for the webhook's hostname. */
+  /** `untrusted`: not signed by a CA in the bundle. `name`: not valid for the webhook's hostname. */
   readonly type: 'untrusted' | 'name'
   readonly text: string
 }
@@ -36,7 +36,7 @@ export interface LatencyRange {
   readonly max: number | null
 }
 
-/** Calls that were made between `from` and `at`, in milliseconds since the epoch. */
+/** Webhook calls made between `from` and `at`, in milliseconds since the epoch. */
 export interface Observation {
   /** `totals` is the first metrics scrape. Its calls have no timestamps, so `from` is 0. */
   readonly source: 'totals' | 'metrics' | 'error' | 'test'
@@ -62,7 +62,7 @@ export interface CallTarget {
 
 export interface CallEvidence {
   readonly observations: readonly Observation[]
-  readonly changedAt: number
+  readonly changedAt: number // When the webhook's configuration or endpoints last changed.
   /** False if `changedAt` comes from managedFields, which do not say what changed. */
   readonly isChangeObserved: boolean
 }
@@ -86,10 +86,10 @@ export interface HealthEvent {
 }
 
 export interface WebhookHealth extends CallVerdict {
-  /** As in `WebhookEntry`. */
+  /** Matches `WebhookEntry.id`. */
   readonly id: string
   readonly serving: ServingCertificate
-  /** The calls of the last 10 minutes. */
+  /** Call counts for the last 10 minutes. */
   readonly counts: Counts
   /** True if `counts` covers the API server's whole uptime, because no interval data exists. */
   readonly isTotal: boolean
@@ -98,7 +98,7 @@ export interface WebhookHealth extends CallVerdict {
 }
 
 export interface PolicyHealth {
-  /** As in `PolicyEntry`. */
+  /** Matches `PolicyEntry.id`. */
   readonly id: string
   /** Totals since the API server started, or null without metrics for this policy. */
   readonly counts: Counts | null

@@ -12,7 +12,7 @@ export function notVerified(reason: string): CallVerdict {
   return { status: 'notVerified', reason, observedAt: 0 }
 }
 
-/** Derives a status from the most recent calls since the webhook last changed. */
+/** Derives a status from the calls since the webhook last changed. A low failure rate is inconclusive. */
 export function getCallVerdict(evidence: CallEvidence, timeoutSeconds: number, now: number): CallVerdict {
   const observations = getObservationsSinceChange(evidence).toSorted((a, b) => a.from - b.from)
   const newest = observations.at(-1)

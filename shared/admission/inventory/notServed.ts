@@ -17,7 +17,7 @@ export function checkRulesServed(
 ): EntryFinding | null {
   if (served.resources.length === 0 || served.isPartial) return null
   const missing = new Set<string>()
-  // Uninstalled groups are common, so they are reported only if no rule can match.
+  // Rules often name API groups that are not installed, so report those only if no rule can match.
   const missingGroups = new Set<string>()
   let servedCount = 0
   for (const rule of rules) {

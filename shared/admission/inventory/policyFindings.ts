@@ -9,7 +9,7 @@ import { formatSelectorQuery } from '#shared/admission/model/selectors.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 
-/** Returns the problems that do not depend on a policy's bindings. */
+/** Returns the findings that do not depend on a policy's bindings. */
 export function checkPolicy(policy: Policy): readonly EntryFinding[] {
   const problems: EntryFinding[] = []
   if (policy.match.rules.length === 0) {
@@ -102,7 +102,7 @@ export const noNamespaceFinding = (): EntryFinding =>
     'No existing namespace has the labels that namespaceSelector requires.',
   )
 
-/** Returns the problems with a binding's parameters. */
+/** Returns the findings for a binding's parameters. */
 export function checkParams(
   policy: Policy,
   binding: Binding,

@@ -37,7 +37,7 @@ export interface Reach {
   readonly currentSummary: string
 }
 
-/** Cluster data shared by all calls to `computeReach`. */
+/** Cluster data shared by all calls to `computeScope`. */
 export interface ReachContext {
   /** Null if unknown. */
   readonly namespaces: readonly ObjectIdentity[] | null

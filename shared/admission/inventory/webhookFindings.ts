@@ -30,7 +30,7 @@ function describeFailureEffect(webhook: WebhookTarget): string {
     : 'With failurePolicy Fail, every matching request is denied.'
 }
 
-/** Returns a function that reports a reason why every call to the webhook fails. */
+/** Returns a function that creates a finding for a problem that makes every webhook call fail. */
 const createFailureReporter =
   (webhook: WebhookTarget) =>
   (id: FindingId, label: string, message: string, overrides?: Partial<EntryFinding>): EntryFinding[] => {

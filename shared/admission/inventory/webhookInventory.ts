@@ -78,7 +78,7 @@ export interface WebhookSnapshot extends ServiceSources {
   readonly configurations: Readonly<Record<WebhookPhase, ObjectListState>>
   readonly namespaces: ObjectListState
   readonly served: ServedResources
-  /** Decodes a caBundle (base64). */
+  /** `caBundle` is base64. */
   readonly decode: (caBundle: string) => CertificateBundle
   /** Milliseconds since the epoch. */
   readonly now: number

@@ -28,7 +28,7 @@ export interface Equivalents {
 /** Resources in different groups that share storage. */
 const sharedStorageGroups: readonly (readonly string[])[] = [['/events', 'events.k8s.io/events']]
 
-/** Returns the resource's own kind if `subresource` is empty, or null if it does not exist. */
+/** Returns the subresource's kind, or the resource's if `subresource` is empty. Null if it does not exist. */
 export function findSubresourceKind(info: ResourceInfo, subresource: string): GroupVersionKind | null {
   const ownKind = { group: info.group, version: info.version, kind: info.kind }
   if (subresource === '') return ownKind

@@ -28,7 +28,7 @@ const policyResources = [
 ]
 const accessReviews = ['localsubjectaccessreviews', 'selfsubjectaccessreviews', 'subjectaccessreviews']
 
-/** Resources by API group. */
+/** Exempt resources, keyed by API group. */
 export const exemptFromWebhooks: ReadonlyMap<string, readonly string[]> = new Map([
   [group, ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations', ...policyResources]],
 ])

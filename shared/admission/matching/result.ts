@@ -12,7 +12,7 @@ export interface NotMatched {
   readonly dependsOnContent?: boolean
 }
 
-/** A selector failed to evaluate. Fails the request for webhooks; a config error for policies. */
+/** A selector failed to evaluate. For a webhook, the request fails. For a policy, it is a config error. */
 export interface MatchError {
   readonly type: 'error'
   readonly status: TraceStatus

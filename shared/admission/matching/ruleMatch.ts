@@ -20,6 +20,7 @@ const fallbackScore = 0.5
 /** The shortest truncated message that still identifies a rule. */
 const minTruncatedLength = 12
 
+/** Removes whitespace and escapes, so that line wrapping does not affect matching. */
 const compact = (text: string): string => compactText(text).text
 
 /** Returns the rules that best match the message: several for a tie, or none. */

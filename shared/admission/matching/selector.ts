@@ -13,6 +13,7 @@ import type { MatchError, SelectorResult } from './result.ts'
 import { getSelectorError } from './selectorError.ts'
 
 const matched: SelectorResult = { type: 'passes', dependsOnContent: false }
+/** A match on the submitted object's labels, which a mutation could change. */
 const matchedByContent: SelectorResult = { type: 'passes', dependsOnContent: true }
 
 /** Returns the object's labels, ignoring malformed values. */
@@ -32,9 +33,8 @@ function validateSelector(selector: LabelSelector, field: string): MatchError | 
 }
 
 /**
- * Cluster-scoped requests always match. A Namespace create or update is matched against the new labels, and
- * other requests against the stored Namespace. Source: apiserver,
- * admission/plugin/webhook/predicates/namespace.
+ * A Namespace create or update uses the new labels, and other requests use the stored Namespace's. Other
+ * cluster-scoped kinds always match. Source: apiserver, admission/plugin/webhook/predicates/namespace.
  */
 export function matchNamespaceSelector(
   selector: LabelSelector,

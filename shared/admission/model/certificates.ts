@@ -27,7 +27,7 @@ export type BundleState =
   | 'undecodable'
   | 'expired'
   | 'notYetValid'
-  | 'notAuthority'
+  | 'notAuthority' // No valid certificate is a CA or self-signed.
   | 'expiresWithinWeek'
   | 'expiresWithinMonth'
   | 'valid'

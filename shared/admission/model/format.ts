@@ -69,7 +69,7 @@ export interface MatrixRow {
   readonly versions: string
   readonly scope: string
   readonly names: string
-  /** True where the operation is matched, in the order of `operations`. */
+  /** True where the operation is matched, in the order of `allOperations`. */
   readonly matches: readonly boolean[]
 }
 

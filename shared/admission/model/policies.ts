@@ -56,7 +56,7 @@ interface Mutation {
   readonly expression: string
 }
 
-/** A ValidatingAdmissionPolicy or MutatingAdmissionPolicy, with server defaults applied and flagged. */
+/** A validating or mutating admission policy. Each `Setting` records whether it is explicit or a default. */
 export interface Policy {
   readonly flavor: PolicyFlavor
   readonly name: string
@@ -149,7 +149,7 @@ function readMatch(value: unknown): MatchResources {
   }
 }
 
-// Before v1beta1 the kind was written as group and version.
+// Before v1beta1, paramKind had `group` and `version` instead of `apiVersion`.
 function readParamKind(value: unknown): ParamKind | null {
   if (!isMapping(value)) return null
   const legacyApiVersion = [stringOf(value.group), stringOf(value.version)]

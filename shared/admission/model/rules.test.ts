@@ -116,6 +116,7 @@ describe('describeRules', () => {
 
 it('merges duplicate resources in the rule matrix', () => {
   const matrix = buildRuleMatrix([rule(['pods', 'pods/exec']), rule(['pods'], { operations: ['DELETE'] })])
+  // The columns are CREATE, UPDATE, DELETE and CONNECT.
   expect(matrix.map(({ resource, matches }) => [resource, matches])).toEqual([
     ['pods', [true, false, true, false]],
     ['pods/exec', [true, false, false, false]],

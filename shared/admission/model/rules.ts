@@ -107,7 +107,7 @@ export function expandRule(rule: Rule, served: readonly ResourceInfo[]): readonl
   return [...names].sort()
 }
 
-/** A Namespace request carries its own name as namespace, so namespace selectors apply to it. */
+/** Whether the rule names `namespaces`, the only cluster-scoped resource that namespace selectors filter. */
 export function matchesNamespaceKind({ apiGroups, resources, scope }: Rule): boolean {
   return (
     scope !== 'Namespaced' &&

@@ -46,7 +46,7 @@ export function isEmptySelector(selector: LabelSelector): boolean {
 
 const requirementsCache = new WeakMap<LabelSelector, Requirements | null>()
 
-/** The requirements for `matchesLabels`, in the same order. Null if the selector is invalid. */
+/** Converts a selector for `matchesLabels`, keeping the order of its requirements. Null if it is invalid. */
 function toRequirements(selector: LabelSelector): Requirements | null {
   const cached = requirementsCache.get(selector)
   if (cached !== undefined) return cached

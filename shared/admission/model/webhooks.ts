@@ -24,7 +24,7 @@ export interface ServiceTarget {
   readonly path: string
 }
 
-/** Where a webhook is called. The server accepts only `service` and `url`. */
+/** Where a webhook is called. The API server rejects the `both` and `neither` cases. */
 type ClientConfig =
   | { readonly type: 'service'; readonly service: ServiceTarget }
   | { readonly type: 'url'; readonly url: string }
@@ -33,10 +33,10 @@ type ClientConfig =
 
 export type WebhookPhase = 'mutating' | 'validating'
 
-/** One webhook of a configuration, with the server's defaults filled in and marked. */
+/** One webhook of a configuration, with defaults applied. A `Setting` records whether it was explicit. */
 export interface Webhook {
   readonly phase: WebhookPhase
-  readonly configuration: string
+  readonly configuration: string // The name of the webhook configuration.
   readonly apiVersion: string
   /** True if the object has no creationTimestamp, and so was never stored in a cluster. */
   readonly isManifest: boolean
@@ -89,7 +89,7 @@ const defaultsByVersion: Readonly<Record<'v1' | 'v1beta1', Defaults>> = {
   },
 }
 
-/** The webhooks of a Mutating- or ValidatingWebhookConfiguration, in its order. */
+/** Parses the webhooks of a mutating or validating webhook configuration, in list order. */
 export function readWebhooks(object: KubeObject): readonly Webhook[] {
   const phase = object.kind === 'MutatingWebhookConfiguration' ? 'mutating' : 'validating'
   const defaults = defaultsByVersion[stringOf(object.apiVersion).endsWith('/v1beta1') ? 'v1beta1' : 'v1']
@@ -166,7 +166,7 @@ export function getWebhookUrl(webhook: Pick<Webhook, 'client'>): string {
 }
 
 /**
- * Calling order: name of the configuration in byte order, then position in its list.
+ * Sorts by configuration name in byte order, then by position in the configuration.
  * Mutating webhooks come first; they are called one after another, validating ones in parallel.
  */
 export function sortByCallOrder(webhooks: readonly Webhook[]): readonly Webhook[] {

@@ -89,7 +89,7 @@ const denialPatterns: readonly MessagePattern[] = [
   [/^namespaces "[^"]+" not found$/, () => byPlugin('NamespaceLifecycle')],
 ]
 
-/** Patterns for pasted errors: all denials, plus a mutating policy's configuration error. */
+/** Patterns for errors that the user pastes: all denials, plus a mutating policy's configuration error. */
 export const pastedPatterns: readonly MessagePattern[] = [
   ...denialPatterns,
   [/policy "([^"]+)" denied request/, ([policy = '']) => byMutatingPolicy(policy)],

@@ -12,7 +12,7 @@ export function formatOriginType({ engine, kind, constraint }: PolicyOrigin): st
   return `${engine === 'kyverno' ? 'Kyverno' : 'Gatekeeper'} ${constraint === undefined ? kind : 'constraint'}`
 }
 
-/** Selects the rule in the Policies view. */
+/** Returns the route parameters that select the rule in the Policies view. */
 export function toPolicySelection({ kind, namespace, name, constraint, field }: PolicyOrigin): {
   readonly policy: string
   readonly binding: string

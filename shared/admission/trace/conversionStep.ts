@@ -6,11 +6,11 @@ import { at, fieldsOf, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
 import type { Run } from './run.ts'
 import { findServiceError } from './serviceError.ts'
 
-/** Calls the CRD's conversion webhook if the request's version differs from the stored one. */
+/** Adds a trace step for the CRD's conversion webhook if the request does not use the storage version. */
 export function runConversion(run: Run): void {
   const { resource, kind, operation, object, oldObject } = run.request
   if (run.ended !== null || !isCustomGroup(resource.group)) return
-  // Policy tests and the sample cluster have no conversion webhooks to call.
+  // Policy tests (offline) and the sample cluster (`hasRealResponses`) have no conversion webhooks.
   if (run.engines.offline !== undefined || run.engines.hasRealResponses) return
   const { name, crd } = findCrd(resource, run.untrackedCluster)
   const conversion = at(crd, 'spec', 'conversion')

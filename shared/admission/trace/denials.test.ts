@@ -24,7 +24,7 @@ const wrap = (text: string, width: number): string => text.replace(new RegExp(`.
 const goJson = (text: string): string => JSON.stringify({ message: text }).replaceAll('<', '\\u003c')
 const asFluxError = (text: string): string => `Deployment/shop/web dry-run failed (Invalid): ${text}\n`
 
-/** The Argo CD and Flux wrappers imitate those tools' formats. They are not recorded output. */
+/** The Argo CD and Flux formats are approximations, not recorded output. */
 const wrappers: Readonly<Record<string, (text: string) => string>> = {
   'a narrow terminal': text => wrap(text, 17),
   'colors and a frame': text => `\x1b[31m│\x1b[0m ${text.replaceAll(' ', '\r\n│ ')}`,

@@ -67,7 +67,7 @@ export function findDenials(original: string): readonly Denial[] {
   return score(strippedDenials) >= score(rawDenials) ? strippedDenials : rawDenials
 }
 
-/** Whether something is broken, as opposed to a rule that denies as intended. */
+/** Whether a failing webhook, policy or API caused the denial, rather than a rule working as intended. */
 export function isMalfunction({ attribution: { failure, kind }, phrase, message }: Denial): boolean {
   return failure
     ? !['storedVersions', 'helmRemovedApi'].includes(failure.type)
@@ -77,7 +77,7 @@ export function isMalfunction({ attribution: { failure, kind }, phrase, message 
 }
 
 function parse(original: string): readonly Denial[] {
-  const compact = compactText(original)
+  const compact = compactText(original) // Removes whitespace, so that line-wrapped phrases still match.
   const errors = findMatches(compact.text, [...pastedPatterns, ...failurePatterns], false)
   const matches = dropNestedMatches(compact.text, [
     ...findMatches(compact.text, [...warningPatterns, ...engineWarningPatterns], true),

@@ -29,9 +29,9 @@ export interface Prediction {
   readonly response:
     | (Extract<WebhookResponse, { type: 'answered' }> & { readonly patch?: readonly unknown[] })
     | null
-  /** The result, or why the response is unknown. */
+  /** Summarizes the response, or explains why it is unknown. */
   readonly reason: string
-  readonly children: readonly TraceStep[]
+  readonly children: readonly TraceStep[] // One step per policy rule.
 }
 
 const engineStateCache = new WeakMap<Run, EngineState>()
@@ -43,10 +43,7 @@ function getEngineState(run: Run): EngineState {
   return state
 }
 
-/**
- * Returns null if the webhook is not Kyverno's or Gatekeeper's, or if the cluster has none of that engine's
- * resources.
- */
+/** Returns null if real responses are used, or the webhook is not from an installed Kyverno or Gatekeeper. */
 export function predictWebhook(webhook: Webhook, run: Run): Prediction | null {
   if (run.engines.hasRealResponses) return null
   if (webhook.name === 'check-ignore-label.gatekeeper.sh') return predictLabelCheck(run)
@@ -121,6 +118,7 @@ function explainIncomplete(
     return `Some of ${name}’s policy kinds may be missing.`
   if (engine === 'gatekeeper')
     return engineGroupPattern.test(request.kind.group) ? 'Gatekeeper also validates its own resources.' : null
+  // Kyverno's CEL policy webhooks list their policies in the path, as in `/vpol/a/b`.
   const expectedNames =
     /^\/n?(?:[vmg]pol|ivpol\/\w+)\/(.+)/.exec(getWebhookPath(webhook))?.[1]?.split('/') ?? []
   const loadedNames = new Set(results.map(({ policy }) => policy.ref.name))
@@ -163,7 +161,7 @@ function summarize(engine: string, children: readonly TraceStep[]): string {
     : `${engine} allows the request after checking ${pluralize(matchCount, 'rule')}.`
 }
 
-/** Replaces whole top-level fields. The engine's own patch is finer, but has the same result. */
+/** Replaces whole top-level fields. The engine's own patch is more granular, but has the same result. */
 function createPatch(before: JsonObject, after: JsonObject): readonly unknown[] {
   return Object.keys({ ...before, ...after })
     .filter(key => !isEqual(before[key], after[key]))

@@ -64,7 +64,6 @@ export function describePodCause(pods: Trace): string {
   return pods.gaps[0]?.message ?? unresolved[0]?.reason ?? ''
 }
 
-/** The result for the Pods of a workload, in a word or two and as a sentence. */
 export const podResults: Readonly<Record<PodOutcome, { readonly label: string; readonly sentence: string }>> =
   {
     allowed: { label: 'Pods allowed', sentence: 'New Pods will be allowed.' },

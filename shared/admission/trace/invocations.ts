@@ -151,7 +151,7 @@ export const policyLabel = ({ flavor, name }: Policy): string => `${policyStepLa
 export const getMatchedAsField = ({ isEquivalent, resource }: Invocation): Partial<TraceStep> =>
   isEquivalent ? { matchedAs: `${resource.group}/${resource.version} ${resource.resource}` } : {}
 
-/** The step of a policy whose match conditions are false or unknown. */
+/** Returns the step details for a policy whose match conditions are false or unknown. */
 export function describeUnmetCondition(
   condition: ConditionsOutcome & { type: 'false' | 'unknown' },
 ): StepDetails {

@@ -1,9 +1,9 @@
 /** Strips the per-line prefix added by CI logs, quoted replies or `docker compose`. */
 
-/** Matches only at the start of a line. Quotes and these words belong to the error, not to a prefix. */
+/** One word of a prefix and its delimiter. A quote, "Error from", "Warning:" or "The " starts the error. */
 const prefixParts = /\s*(?!Error from|Warning:|The )[^\s"'>|\]:#]{0,200}[\s>|\]:#]/gy
 const splitPrefix = (line = ''): readonly string[] => line.slice(0, 400).match(prefixParts) ?? []
-/** Timestamps and line numbers differ between lines. */
+/** Ignores numbers, because timestamps and line numbers differ between lines. */
 const normalizePart = (part = ''): string => part.trim().replace(/\d+/g, '0')
 
 function sharedParts(line: string | undefined, other: readonly string[]): readonly string[] {

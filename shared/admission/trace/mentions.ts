@@ -1,5 +1,5 @@
 /**
- * Finds known rules in the denials and warnings of Kyverno and Gatekeeper. Names are searched for, not parsed,
+ * Finds known rules in the denials and warnings of Kyverno and Gatekeeper. The search ignores whitespace,
  * because a pasted message has lost the line breaks and indentation of Kyverno's YAML.
  */
 import { type CompactText, compactText, readableText } from '#shared/admission/model/errorText.ts'

@@ -28,7 +28,7 @@ import {
 import type { ReinvocationState } from './reinvocation.ts'
 import type { Rejection, Run, StepDetails } from './run.ts'
 
-/** One pass through the mutating policies. Source: apiserver, policy/mutating/dispatcher.go. */
+/** Runs the mutating policies; round 1 reinvokes them. Source: apiserver, policy/mutating/dispatcher.go. */
 export function runMutatingPolicies(run: Run, reinvocation: ReinvocationState, round: 0 | 1): void {
   const items = matchPolicies('mutating', run)
   const pass = new MutationPass(run, reinvocation, round)
@@ -46,7 +46,7 @@ interface Failure {
   readonly field: string
 }
 
-/** Why a mutation's result was not accepted. */
+/** Why a mutated object was rejected. `failed` follows failurePolicy; `ended` always fails the request. */
 type AcceptError =
   | { readonly type: 'failed'; readonly message: string }
   | { readonly type: 'ended'; readonly status: TraceStatus }
@@ -330,7 +330,7 @@ class MutationPass {
     }
   }
 
-  /** Denies the request with the first certain error, listing all errors as causes. */
+  /** Rejects the request if there were errors. If all of them are certain, also lists them as causes. */
   end(): void {
     const errors = this.#errors
     const causes = errors.map(({ status: { message } }) => ({ message }))

@@ -32,7 +32,7 @@ export function runMutatingWebhooks(run: Run, reinvocation: ReinvocationState, r
   webhooks.setLastOutput(run.object)
 }
 
-/** Returns null if the conversion is unknown. */
+/** Converts an object to the request's API version. Returns null if the conversion is unknown. */
 function toRequestVersion(document: JsonObject, { request, cluster }: Run): JsonObject | null {
   const { kind } = request
   const kindInfo = resolveRequestKind(request, cluster)
@@ -40,7 +40,7 @@ function toRequestVersion(document: JsonObject, { request, cluster }: Run): Json
   return kindInfo.type === 'builtIn' ? convertBuiltIn(document, kind) : null
 }
 
-/** Selects a webhook for calling. If it is skipped, records the reason and returns null. */
+/** Returns null if the webhook is not called. Skips are recorded in round 0, but not on reinvocation. */
 function select(hook: CompiledWebhook, run: Run, round: 0 | 1): CallSelection | null {
   const selection = selectWebhook(hook, run)
   if (selection.type === 'step') {
@@ -70,7 +70,7 @@ function invoke(call: WebhookInvocation, run: Run): void {
     else if (patch.length === 0) recordResult(call, null, run)
     else {
       const patched = applyPatch(call, reply.object, patch, run)
-      // A predicted patch may differ from the engine's real operations, so it is not annotated.
+      // A predicted patch may differ from the webhook's real operations, so it is not annotated.
       if (patched && !reply.predicted) annotate(call, 'patch', { patch, patchType: 'JSONPatch' })
       if (patched) recordResult(call, patched, run)
     }
@@ -86,7 +86,7 @@ function invoke(call: WebhookInvocation, run: Run): void {
 
 const decodeErrorPrefix = 'received undecodable patch in webhook response: '
 
-/** Returns the patched object. Reports the reason and returns null if there is none. */
+/** Returns the patched object. If patching fails, reports the reason and returns null. */
 function applyPatch(call: WebhookInvocation, object: JsonObject | null, patch: readonly unknown[], run: Run) {
   const { kind, isEquivalent } = call.selection.match
   const deny = (message: string, prefix = ''): null => {

@@ -18,7 +18,7 @@ import {
 export interface Param {
   /** Null if the policy has no `paramKind` or the binding has no `paramRef`. */
   readonly object: JsonObject | null
-  /** `namespace/name` or the name; empty without one. */
+  /** `namespace/name`, or only the name if cluster-scoped. Empty if `object` is null. */
   readonly name: string
 }
 

@@ -20,7 +20,7 @@ export function traceWithPods(
   const isWrite = (operation === 'CREATE' || operation === 'UPDATE') && subresource === '' && isObjectKnown
   if (!isWrite || trace.verdict === 'denied' || trace.status !== null) return trace
   const workload = trace.objects.at(-1) ?? null
-  // A stored template has already been through the workload's mutating webhooks.
+  // An unchanged template has already been through the workload's mutating webhooks.
   const isStored = isEqual(getWorkloadTemplate(workload), getWorkloadTemplate(oldObject))
   const pods = tracePod(
     workload,

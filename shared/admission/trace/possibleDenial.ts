@@ -22,7 +22,7 @@ export function findPossibleDenial({
   return mutators.length === 0 ? null : { step, values: formatFailedComparison(step), mutators }
 }
 
-/** Kind of the step in a Pod's trace that stands for unknown changes to the workload's Pod template. */
+/** The `kind` of a placeholder step that represents unknown mutations of the workload's Pod template. */
 export const templateStepKind = 'PodTemplate'
 
 /** Names of the webhooks and policies whose changes to the object are unknown. */

@@ -129,7 +129,7 @@ export class Run {
     return this.#steps.some(test)
   }
 
-  /** Records a changed object and returns the value for the step's `change` field. */
+  /** Records a changed object. Returns the indexes of the old and new versions in the trace's `objects`. */
   change(object: JsonObject): { readonly before: number; readonly after: number } {
     this.#object = object
     this.#cachedRequest = null

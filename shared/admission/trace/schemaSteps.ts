@@ -99,7 +99,7 @@ function recordDecoded(object: JsonObject, run: Run): void {
   })
 }
 
-/** Returns true if the problems deny the request. Otherwise they become warnings. */
+/** Records the problems as a denial or as warnings. Returns true if the request is denied. */
 function reportProblems(problems: readonly FieldProblem[], run: Run): boolean {
   const { kind, name } = run.request
   const fieldValidation = fieldValidationOf(run)

@@ -79,7 +79,7 @@ function rejectDryRunConnect(run: Run): boolean {
   return true
 }
 
-/** If a webhook or policy changes the object, the whole chain runs exactly once more. */
+/** If a webhook or policy changes the object, the whole chain runs once more. The rounds are 0 and 1. */
 function runMutatingChain(run: Run): void {
   const reinvocation = createReinvocationState()
   runPlugins(mutatingPlugins, run, 0, true)

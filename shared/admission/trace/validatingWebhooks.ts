@@ -11,6 +11,7 @@ export function runValidatingWebhooks(run: Run): void {
   const hooks = listWebhooks('validating', run)
   const selected: { readonly hook: CompiledWebhook; readonly selection: CallSelection }[] = []
   for (const hook of hooks) {
+    // `step`: the webhook is not called. `ended`: the request is denied before the call.
     const selection = selectWebhook(hook, run)
     if (selection.type === 'step') run.add(selection.step)
     else if (run.ended !== null)

@@ -44,7 +44,7 @@ const dryRunHint = 'Run a dry run to see the webhook’s response.'
 export function callWebhook(
   webhook: Webhook,
   match: Extract<Match, { type: 'matched' }>,
-  round: 0 | 1,
+  round: 0 | 1, // 1 for a reinvocation.
   run: Run,
 ): CallResult {
   const { request, cluster } = run
@@ -80,7 +80,7 @@ export function callWebhook(
   return resolveResponse(webhook, match, cluster.webhookResponse(webhookCall), webhookCall.object, run)
 }
 
-/** A policy engine's response is predicted. Otherwise the assumed response applies, if there is one. */
+/** Uses the predicted Kyverno or Gatekeeper response if there is one, and otherwise the assumed response. */
 function resolveResponse(
   webhook: Webhook,
   match: Extract<Match, { type: 'matched' }>,

@@ -9,12 +9,12 @@ export type CallSelection = Extract<Selection, { type: 'call' }>
 
 interface CallContext {
   readonly run: Run
-  readonly round: 0 | 1
+  readonly round: 0 | 1 // 1 for a reinvocation.
   /** The webhook's index in the names of audit annotations. */
   readonly position: number
 }
 
-/** One call to a mutating or validating webhook, and the step that reports it. */
+/** One call to a mutating or validating webhook, and the trace step that records it. */
 export class WebhookInvocation {
   readonly hook: CompiledWebhook
   readonly selection: CallSelection

@@ -56,7 +56,7 @@ export const webhookLabel = ({ webhook }: CompiledWebhook): string =>
 
 type Matched = Extract<Match, { type: 'matched' }>
 
-/** Whether a webhook is to be called. */
+/** Whether to call a webhook. `step` means that it is not called, and only a trace step is recorded. */
 export type Selection =
   | {
       readonly type: 'call'

@@ -31,7 +31,7 @@ function validateNoOverlap(list: Field): Result {
   })
 }
 
-/** As upstream, only the last resource without a subresource counts. */
+/** Like the API server, accepts `*` with other resources if it is the last entry without a subresource. */
 function hasResourceAfterWildcard({ value }: Field): boolean {
   const resources = stringsOf(value).filter(name => name !== '' && !name.includes('/'))
   return resources.includes('*') && resources.at(-1) !== '*'

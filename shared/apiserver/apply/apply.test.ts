@@ -6,6 +6,7 @@ import { migrateToServerSide } from './kubectl.ts'
 import { createManagerLookup, releaseFields } from './owners.ts'
 import { predictApply, predictUpdate } from './predict.ts'
 
+/** The merge schema for server-side apply. */
 const shape: Shape = shapeFromSchema({
   root: 'root',
   schemas: {

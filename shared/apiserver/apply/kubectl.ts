@@ -78,7 +78,7 @@ function isUpdate({ operation, subresource }: ManagedFieldsEntry): boolean {
   return operation === 'Update' && !subresource
 }
 
-/** Client-side apply can use any manager name, but it always writes the annotation. */
+/** Client-side apply can use any manager name, but it always writes the last-applied annotation. */
 export function isClientSide(entry: ManagedFieldsEntry): boolean {
   return (
     isUpdate(entry) &&

@@ -25,7 +25,7 @@ export function unionFields(entries: readonly ManagedFieldsEntry[]): FieldSet {
   return entries.reduce((union, { fieldsV1 }) => union.union(readFieldSet(fieldsV1)), new FieldSet())
 }
 
-/** Replaces the entry's fields. Returns an empty list if there are none. */
+/** For `flatMap`: replaces the entry's fields, or drops the entry if `fields` is empty. */
 export function withFields(entry: ManagedFieldsEntry, fields: FieldSet): readonly ManagedFieldsEntry[] {
   return fields.isEmpty ? [] : [{ ...entry, fieldsV1: printFieldSet(fields) }]
 }

@@ -15,7 +15,7 @@ interface WriteRequest {
   /** Null if the object does not exist. */
   readonly live: KubeObject | null
   readonly manager: string
-  /** The kind's shape, including metadata. */
+  /** The kind's merge schema, including metadata. */
   readonly shape: Shape
   /** RFC 3339, with second precision. */
   readonly now: string
@@ -110,6 +110,7 @@ export function predictUpdate(request: UpdateRequest): KubeObject {
   return withOwners(content as unknown as KubeObject, [...others, currentOwner])
 }
 
+/** A parsed `managedFields` entry. */
 interface Owner {
   readonly manager: string
   readonly operation: 'Apply' | 'Update'
@@ -142,7 +143,6 @@ function readOwners(object: KubeObject | null): readonly Owner[] {
   )
 }
 
-/** The baseline that a create is compared with. */
 function createEmptyObject({ apiVersion, kind }: KubeObject): KubeObject {
   return { apiVersion, kind, metadata: {} as KubeObject['metadata'] }
 }

@@ -4,8 +4,8 @@ import { unionFields, withFields, withManagedFields } from './owners.ts'
 import { diffFields } from './walk.ts'
 
 /**
- * Gives fields that `manager` acquired since `original` back to their previous managers, if their values are
- * restored. Returns the same object if there are none.
+ * Reassigns to their original managers the fields that `manager` took over and whose values match `original`
+ * again. Returns `object` unchanged if there are no such fields.
  */
 export function restoreManagers(
   object: KubeObject,

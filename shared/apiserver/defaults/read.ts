@@ -50,7 +50,7 @@ function goName(type: GoType): string {
   return goNames[type.kind] ?? type.kind
 }
 
-/** Most types are in a Go package named v1. */
+/** Struct names are `Name` or `Name@group/version`. The Go package is the version, by default v1. */
 const versionOf = (name: string): string => name.split('/')[1] ?? 'v1'
 const goNameOfStruct = (name: string): string => name.split('@')[0] ?? name
 

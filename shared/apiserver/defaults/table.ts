@@ -10,7 +10,7 @@ import tableJson from './builtIn.gen.json' with { type: 'json' }
 
 /** The parts of a Go type that affect its JSON form. */
 export type GoType =
-  /** `named` is set for named string types. */
+  /** `typeName` is set for named string types. */
   | { readonly kind: 'string'; readonly named?: string }
   | { readonly kind: 'bool' | 'int32' | 'int64' | 'uint8' | 'float' | 'bytes' }
   | { readonly kind: 'time' | 'microTime' | 'quantity' | 'intOrString' | 'raw' }

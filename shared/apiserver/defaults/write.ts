@@ -24,7 +24,7 @@ function isAbsent(value: Value | undefined, type: GoType): boolean {
   return type.kind === 'bytes' && value === ''
 }
 
-/** Caches each struct's defaults, excluding fields that a rule handles. */
+/** Caches each struct's defaults, excluding fields that a defaulting rule sets. */
 const staticDefaults = new Map<Struct, Struct['defaults']>()
 
 function getStaticDefaults(struct: Struct): Struct['defaults'] {
@@ -36,7 +36,7 @@ function getStaticDefaults(struct: Struct): Struct['defaults'] {
   return defaults
 }
 
-/** A value as encoding/json writes it, without defaults. */
+/** Serializes a value like Go's encoding/json, without applying defaults. */
 export function writeJson(value: Value, type: GoType): string {
   return structJson(writeValue(value, type, { withDefaults: false, assumptions: new Set(), sortKeys: true }))
 }

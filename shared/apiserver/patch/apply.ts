@@ -6,7 +6,7 @@ import type { MergeResult } from './result.ts'
 import { type Shape, Shapes } from './shapes.ts'
 import { formatShapeErrors, validateShape } from './validateShape.ts'
 
-/** Parsing a schema costs more than a merge, and schema objects are stable across traces. */
+/** Caches parsed schemas: parsing costs more than a merge, and the raw schemas are reused across traces. */
 const shapeCache = new WeakMap<Readonly<Record<string, unknown>>, Shapes>()
 
 /**

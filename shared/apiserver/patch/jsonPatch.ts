@@ -66,7 +66,7 @@ function readOperation(element: unknown): Operation | string {
 const missingValue = 'missing value'
 
 class Patcher {
-  /** Policies treat null in a patch as a value. Webhooks treat it as absent. */
+  /** True for mutating policies, which set `ignoreTestFailure`. Webhook patches treat null as absent. */
   readonly #nullIsValue: boolean
   #document: JsonNode
   #copiedBytes = 0
@@ -161,7 +161,7 @@ class Patcher {
     }
     const location = this.#resolve('test', path, `is missing path: ${path}`)
     const actual = withErrorPrefix(`error in test for path: '${path}'`, () => location.get())
-    // A policy's null never equals a null or missing field, while a webhook's null does.
+    // Testing for null passes on a null or missing field in a webhook patch, but never in a policy patch.
     const expectsAbsent = expected === undefined || (expected === null && !this.#nullIsValue)
     if (
       actual === undefined || actual === null ? !expectsAbsent : expectsAbsent || !isEqual(actual, expected)

@@ -7,7 +7,7 @@ import { narrowShape } from './validateShape.ts'
 type MergeValue = Json | undefined
 
 /**
- * Merges two values that conform to `shape`, preferring `rhs`. Returns undefined if the result is empty.
+ * Merges two values that conform to `schema`, preferring `rhs`. Returns undefined if the result is empty.
  * Source: structured-merge-diff, `merge.go`.
  */
 export function mergeValues(shape: Shape | null, lhs: MergeValue, rhs: MergeValue, depth = 0): MergeValue {

@@ -31,7 +31,7 @@ export function cloneNode(value: unknown, depth = 0): JsonNode {
   return isScalar(value) ? value : null
 }
 
-/** An object key or array index that a JSON pointer refers to. */
+/** The object key or array index that a JSON pointer refers to. Error messages match the API server's. */
 export class PatchLocation {
   readonly #container: JsonNode[] | ObjectNode
   readonly key: string

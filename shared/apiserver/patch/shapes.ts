@@ -1,7 +1,7 @@
 import { once } from '#shared/async/index.ts'
 import { type Fields, isMapping, ownValue, referenceOf } from '#shared/kube/index.ts'
 
-/** The kinds of values that a type allows. Corresponds to structured-merge-diff's `Atom`. */
+/** The merge schema of a type: how it merges as a scalar, list or map. `Atom` in structured-merge-diff. */
 export interface Shape {
   readonly scalar: Scalar | null
   readonly list: ListShape | null

@@ -16,7 +16,7 @@ export function formatShapeErrors(errors: readonly ShapeError[]): string {
   return texts.length === 1 ? (texts[0] ?? '') : ['errors:', ...texts.map(text => `  ${text}`)].join('\n')
 }
 
-/** Narrows a union shape to the variant that matches the value. */
+/** Narrows a union schema to the variant that matches the value. */
 export function narrowShape(shape: Shape, value: unknown): Shape {
   if (Array.isArray(value)) return shape.list === null ? shape : { scalar: null, list: shape.list, map: null }
   if (value instanceof ForeignValue) return shape

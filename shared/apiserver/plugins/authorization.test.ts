@@ -3,6 +3,7 @@ import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types
 import { createClusterState, createRequest, unreadable } from '#test/support/admission/pluginCluster.ts'
 import { authorize, getAuthorizationChecks, getAuthorizationStep } from './authorization.ts'
 
+/** Defaults to creating the Deployment shop/x as the user ada. */
 const deploymentRequest = (overrides: Partial<TraceRequest> = {}): TraceRequest =>
   createRequest(
     { metadata: { name: 'x' } },

@@ -21,6 +21,7 @@ const createCluster = (minor: number, allowedVerbs: readonly string[]): ClusterS
   authorize: ({ verb }) => ({ decision: allowedVerbs.includes(verb) ? 'allow' : 'noOpinion', reason: '' }),
 })
 
+// Columns: request verb, minor version, allowed verbs, missing verb, then excerpts of the expected assumptions.
 it.each([
   [
     'get',

@@ -49,7 +49,7 @@ export interface ClusterState {
   objects(query: ObjectQuery): ObjectListState
   /** The kind's OpenAPI v3 schema. `root` is its key in `schemas`. */
   schema(kind: GroupVersionKind): SchemaLookup
-  /** Checks whether a user is authorized. The decision's reason says where the decision came from. */
+  /** Checks whether a user is authorized. The decision's reason names its source. */
   readonly authorize: AuthorizationLookup
   /** Returns null if the response is unknown. */
   readonly webhookResponse: (call: WebhookCall) => WebhookResponse | null
@@ -153,7 +153,7 @@ export interface TraceStep {
     readonly before: number
     readonly after: number
     /**
-     * If it is unclear which of several steps made the change, the last of them lists all candidates here.
+     * The steps that may have made the change, if that is ambiguous. Set only on the last of those steps.
      */
     readonly among?: readonly string[]
   }
@@ -196,7 +196,6 @@ export interface ExpressionTrace {
   /** A path such as `spec.validations[0].expression`. */
   readonly field: string
   readonly source: string
-  /** The value as text, the error, or why it is not known. */
   readonly result:
     | { readonly type: 'value'; readonly text: string }
     | { readonly type: 'error'; readonly message: string }
@@ -222,8 +221,8 @@ export interface Evidence {
   readonly paths: readonly ObjectPath[]
 }
 
+/** A possible outcome. `when` is a condition such as `the webhook denies the request`. */
 export interface Branch {
-  /** A condition such as `the webhook denies the request`. */
   readonly when: string
   readonly then: string
 }

@@ -1,9 +1,9 @@
 import { parseAddress } from '#shared/ip/address.ts'
 
-/** Validates addresses like Go's `net` package, whose older versions allowed leading zeros. */
 
 const maxAddressLength = 45
 
+/** Validates an address like Go's `net` package, whose older versions allowed leading zeros. */
 export function isIpAddress(text: string, allowLeadingZeros: boolean): boolean {
   // The parser quotes the text in its error, which is slow for long input.
   if (!/^[\da-f:.]+$/i.test(text) || text.replaceAll('0', '').length > maxAddressLength) return false

@@ -79,7 +79,7 @@ class SchemaValidator {
       this.#record(this.#checkEnum(), 0)
       return result
     }
-    // Each applicable validator adds to the match count, whether or not it passes.
+    // The match count ranks failed `anyOf` and `oneOf` branches. The increments are kube-openapi's.
     if (this.#types.length > 0 || this.#format !== '') this.#record(this.#checkType(), 2, 1)
     result.merge(checkCombinations(this.#schema, this.#path, branch => this.#checkBranch(branch)))
     result.matchCount += 1

@@ -2,7 +2,7 @@ import { isInt64 } from '#shared/apiserver/go/index.ts'
 import { isEqual, isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import type { Structural } from './structural.ts'
 
-/** Pairs a value with its old value for ratcheting. Source: `pkg/cel/common/equality.go`. */
+/** Pairs a value with its old value for CRD validation ratcheting. Source: `pkg/cel/common/equality.go`. */
 export class Correlation {
   readonly value: unknown
   readonly old: unknown

@@ -6,7 +6,7 @@ export interface CrdOptions {
   readonly minor: number
 }
 
-/** Caches compiled rules by CRD object, which is stable across traces. */
+/** Keyed by CRD object and then by version, so that CEL rules are not recompiled for every request. */
 const cache = new WeakMap<object, Map<string, CustomKind | null>>()
 
 /** Returns null if the CRD is malformed or does not define the version. */

@@ -10,7 +10,7 @@ export interface Failure {
   readonly toProblem: (root: string) => FieldProblem
 }
 
-/** `matchCount` is used to report the `anyOf` branch that is closest to valid. */
+/** Collects failures. `matchCount` counts passed checks, to find the `anyOf` branch closest to valid. */
 export class SchemaResult {
   readonly failures: Failure[] = []
   matchCount = 0

@@ -15,7 +15,7 @@ const stringFormats: ReadonlyMap<string, (text: string) => boolean> = new Map([
   ['uri', isRequestUri],
   ['email', isEmail],
   ['hostname', isHostname],
-  ['ipv4', text => isIpAddress(text, true) && text.includes('.')],
+  ['ipv4', text => isIpAddress(text, /* allowLeadingZeros */ true) && text.includes('.')],
   ['ipv6', text => isIpAddress(text, false) && text.includes(':')],
   ['cidr', isCidr],
   ['mac', isHardwareAddress],

@@ -3,7 +3,7 @@ import { isDate, isMapping, isNumeric, ownValue } from '#shared/kube/index.ts'
 import { parseQuantity } from '#shared/quantity/parse.ts'
 import type { Structural } from './structural.ts'
 
-/** Keyed by the last two segments of the schema name. */
+/** Go types with their own `UnmarshalJSON`. Each decoder returns its error message, or null if valid. */
 const customDecoders: ReadonlyMap<string, (value: unknown) => string | null> = new Map([
   ['resource.Quantity', decodeQuantity],
   ['intstr.IntOrString', decodeIntOrString],

@@ -58,7 +58,7 @@ export function* validateMetadata(
   yield* validateManagedFields(metadata, `${path}.managedFields`)
 }
 
-/** Assumes that the resource version is current. */
+/** Validates metadata on update. Assumes that the resourceVersion is current. */
 export function validateMetadataUpdate(object: unknown, old: unknown): readonly FieldProblem[] {
   return [...validateUpdate(metadataOf(object), metadataOf(old))]
 }
@@ -210,7 +210,7 @@ const customNameKinds: ReadonlySet<string> = new Set([
 
 const subresourceKinds: ReadonlySet<string> = new Set(['TokenRequest', 'Scale', 'Eviction', 'Binding'])
 
-/** Does not check whether the kind is namespaced. */
+/** Validates the metadata of a built-in kind, without checking whether the kind is namespaced. */
 export function validateBuiltInMetadata(object: unknown, old: unknown): readonly FieldProblem[] {
   if (isMapping(old))
     return [
@@ -228,7 +228,7 @@ export function validateBuiltInMetadata(object: unknown, old: unknown): readonly
   ]
   const isNameError = ({ field }: FieldProblem): boolean =>
     field === 'metadata.name' || field === 'metadata.generateName'
-  // These kinds have their own name format, but still need a name. Subresource bodies need none.
+  // Kinds with their own name format still need a name. Subresource bodies need none.
   const shouldReport = (problem: FieldProblem): boolean =>
     !isNameError(problem) || (problem.reason === 'FieldValueRequired' && !subresourceKinds.has(kind))
   if (isNamedByServer) return errors.filter(problem => !isNameError(problem))

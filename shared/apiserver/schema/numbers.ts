@@ -2,7 +2,7 @@ import { formatGoNumber, isInt64 } from '#shared/apiserver/go/index.ts'
 import { type Fields, ownValue } from '#shared/kube/index.ts'
 import { customFailure, type Failure, invalidFailure, rootFailure, SchemaResult } from './failures.ts'
 
-/** Checks bounds and `multipleOf`. As in kube-openapi, limits are truncated for integer values. */
+/** Checks bounds and `multipleOf` with kube-openapi's messages. Limits are truncated for integer values. */
 export function checkNumber(
   schema: Fields,
   value: number | bigint,

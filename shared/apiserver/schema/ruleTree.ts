@@ -29,8 +29,8 @@ export class RuleTree {
   #allOf: readonly RuleTree[] | undefined
 
   /**
-   * @param validation The source of the rules: the schema or one of its `allOf` branches.
-   * @param schema The source of the value's type.
+   * @param ruleSource The schema itself, or one of its `allOf` branches.
+   * @param schema Determines the type of `self`.
    * @param isResource Whether the schema describes a whole resource.
    */
   constructor(validation: Structural, schema: Structural, isResource: boolean, options: TreeOptions) {
@@ -116,7 +116,7 @@ export class RuleTree {
   }
 }
 
-/** Ignores `allOf` branches. The API server skips CEL validation if only they have rules. */
+/** Ignores `allOf` branches. The API server skips CEL validation if all rules are inside `allOf`. */
 export function hasRules(schema: Structural, seen = new Set<unknown>()): boolean {
   if (seen.has(schema.json)) return false
   seen.add(schema.json)

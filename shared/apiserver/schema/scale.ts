@@ -2,7 +2,7 @@ import { formatGoType, formatGoValue, isInt64 } from '#shared/apiserver/go/index
 import { isMapping, ownValue, stringOf } from '#shared/kube/index.ts'
 import { type FieldProblem, invalid } from './problem.ts'
 
-/** Validates the fields behind the scale subresource. Source: `customresource/validator.go`. */
+/** Validates the fields that a CRD's scale subresource maps to. Source: `customresource/validator.go`. */
 export function validateScalePaths(scale: unknown, object: unknown, includeSpec: boolean): FieldProblem[] {
   if (!isMapping(scale)) return []
   const selector = stringOf(scale.labelSelectorPath)

@@ -31,6 +31,7 @@ const oneOfRequired = (...values: readonly string[]): Check =>
 
 function validateExitCodes(requirement: Field): Result {
   const [name, values] = [requirement.get('containerName'), requirement.get('values')]
+  // `requirement` is at `podFailurePolicy.rules[i].onExitCodes`, four levels below the Job's spec.
   const pod = requirement.parent.parent.parent.parent.get('template.spec')
   const containers = [...pod.get('containers').items, ...pod.get('initContainers').items]
   const codes = values.items

@@ -110,8 +110,7 @@ export const resourceQuota: Rule = {
 }
 
 /**
- * Each row has two fields that must be in ascending order, the field that gets the error, the field whose
- * value the error shows, and the message.
+ * Each row is [lower field, higher field, field that gets the error, field whose value is shown, message].
  */
 const limitOrder = [
   ['min', 'max', 'min', 'min', 'min value %s is greater than max value %s'],

@@ -14,7 +14,7 @@ export interface Check {
 
 /**
  * A check, a list of rules for the same field, or a table of rules by field name. A rule is skipped if
- * its field is absent, unless it is made with `required` or `withDefault`.
+ * its field is absent, unless it is wrapped in `evenIfAbsent`, as `required` and `withDefault` are.
  */
 export type Rule = Check | readonly Rule[] | { readonly [path: string]: Rule }
 
@@ -36,7 +36,7 @@ export function validate(rule: Rule, field: Field): FieldProblem[] {
 
 export const evenIfAbsent = (check: Check): Check => Object.assign(check, { runsIfAbsent: true as const })
 
-/** The field must not be empty. `rule` applies if it is not. */
+/** Reports an empty field as required. Otherwise applies `rule`. */
 export const required = (rule: Rule = [], detail = ''): Check =>
   evenIfAbsent(field =>
     field.isEmpty && !isMapping(field.value) ? field.required(detail) : validate(rule, field),
@@ -59,7 +59,7 @@ export const onUpdate = (rule: Rule): Check => when(field => field.context.isUpd
 export const since = (minor: number, rule: Rule, before: Rule = []): Check =>
   when(field => field.context.minor >= minor, rule, before)
 
-/** For rules that a server flag or a feature gate can turn off. A denial records the assumption. */
+/** For rules that a server flag or a feature gate can turn off. Records the assumption on failure. */
 export const assuming =
   (assumption: string, rule: Rule): Check =>
   field => {
@@ -175,7 +175,7 @@ export const nonBlank =
 
 export const duplicated: Check = field => field.duplicate()
 
-/** Like `each`, but also applies `ifRepeated` to duplicates, compared by value or by `key`. */
+/** Like `each`, but also applies `ifDuplicate` to duplicates, compared by value or by `key`. */
 export const eachDistinct =
   (rule: Rule, ifRepeated: Rule = duplicated, key?: string): Check =>
   list => {

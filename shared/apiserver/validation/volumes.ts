@@ -77,7 +77,7 @@ function validateProjectedPaths(projected: Field): Result {
 
 const requireFields = (names: string): Rule => fields(names, required())
 
-/** Volume sources, in the order in which the API server checks them. */
+/** Rules by volume source, in the order in which the API server checks them. `[]` checks nothing. */
 const sources: Readonly<Record<string, Rule>> = {
   emptyDir: {
     sizeLimit: size =>

@@ -117,6 +117,7 @@ export const deployment: Rule = {
   ],
 }
 
+/** The API server's empty-selector message says "deployment" for ReplicaSets too. */
 export const replicaSet: Rule = { spec: [replicatedSpec('deployment'), { selector: immutable }] }
 
 export const replicationController: Rule = {

@@ -16,7 +16,7 @@ export interface PodWarningInput {
 }
 
 /**
- * The kinds whose Pod template the API server warns about, and whether their Pods are named after the object.
+ * The kinds whose Pod template the API server warns about, and whether it also checks the object name.
  * Source: kubernetes, WarningsOnCreate and WarningsOnUpdate of each kind in pkg/registry.
  */
 const prefixesPodNames: Readonly<Record<string, boolean>> = {

@@ -369,7 +369,7 @@ class Checker {
     if (!this.#isAssignable(expected, type)) this.#reportMismatch(expr.at, expected, type)
   }
 
-  /** On success, also records the new type variable bindings. */
+  /** Returns whether the types are compatible, and if so records the new type variable bindings. */
   #isAssignable(expected: Type, actual: Type): boolean {
     const substitutions = assign(this.#substitutions, expected, actual)
     if (substitutions === null) return false

@@ -11,7 +11,7 @@ export interface Signature {
 
 /** Looks up struct types and their fields. */
 export interface TypeProvider {
-  /** Takes a fully qualified name. */
+  /** `name` must be fully qualified. */
   findStruct(name: string): Type | undefined
   findField(structName: string, field: string): Type | undefined
 }

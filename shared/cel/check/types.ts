@@ -152,7 +152,7 @@ export class Substitutions {
     return new Substitutions(new Map(this.#bindings).set(name, type))
   }
 
-  /** Substitutes bound parameters. Unbound ones are kept, or become `dyn` with `unknownToDyn`. */
+  /** Substitutes bound parameters. Unbound ones are kept, or become `dyn` with `unboundToDyn`. */
   apply(type: Type, unknownToDyn = false): Type {
     const bound = this.find(type)
     if (bound !== undefined) return this.apply(bound, unknownToDyn)

@@ -77,7 +77,7 @@ function isTimestamp({ literal }: Literal): boolean {
   return parsed !== null && !(parsed instanceof CelError)
 }
 
-/** Only the first argument is checked, even in `matches(text, pattern)`, where it is not the pattern. */
+/** Like cel-go, checks the first argument even in `matches(text, pattern)`, where it is not the pattern. */
 const isPattern = ({ literal }: Literal): boolean =>
   literal.type !== 'string' || !(compilePattern(literal.value) instanceof CelError)
 

@@ -42,7 +42,7 @@ export type Outcome =
 export interface GroupOptions {
   readonly input: AdmissionInput
   readonly variables: DeclaredVariables
-  /** A value from `budgets`, or the remaining budget of another group. */
+  /** A value from `costBudgets`, or the remaining budget of another group. */
   readonly budget: number
   readonly trace?: boolean
   readonly isCancelled?: () => boolean

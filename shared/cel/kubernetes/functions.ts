@@ -16,7 +16,7 @@ export interface KnownFunction {
 }
 
 interface Macro extends KnownFunction {
-  readonly since: number
+  readonly since: number // The Kubernetes minor version that added the macro.
 }
 
 const macro = (name: string, signature: string, since: number, receivers: readonly string[]): Macro => ({

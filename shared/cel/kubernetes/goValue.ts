@@ -19,7 +19,7 @@ import { ObjectValue } from './patchTypes.ts'
 
 /**
  * The Go value of a CEL value (cel-go's `Value()`), as stored in the fields of an `Object{…}`. Non-JSON
- * values are wrapped in `ForeignValue`, and unsafe integers are bigints.
+ * values are wrapped in `NonJsonValue`, and unsafe integers are bigints.
  */
 export type GoValue = null | boolean | number | bigint | string | ForeignValue | readonly GoValue[] | GoFields
 

@@ -19,7 +19,7 @@ import { DeclaredVariables, variablesType } from './variables.ts'
 export type ExpressionRole =
   | 'webhookMatchCondition'
   | 'policyMatchCondition'
-  /** A match condition in a policy that is being written, which cannot use `variables`. */
+  /** A match condition in a policy that is being created or updated. It cannot use `variables`. */
   | 'newPolicyMatchCondition'
   | 'validation'
   | 'messageExpression'
@@ -52,7 +52,7 @@ const rulesByRole: Readonly<Record<ExpressionRole, RoleRules>> = {
 }
 
 export interface PolicyOptions {
-  /** The Kubernetes minor version whose CEL features are available. See `usableMinor`. */
+  /** The Kubernetes minor version whose CEL features are available. See `getCompatibilityMinor`. */
   readonly minor: number
   /** Whether the policy has a `paramKind`. If not, `params` is undeclared. */
   readonly hasParams: boolean
@@ -60,7 +60,7 @@ export interface PolicyOptions {
   readonly hasVariables?: boolean
   /** Schema types for type-checking `object`, `oldObject` and `params`. */
   readonly schemaTypes?: SchemaTypes
-  /** Another engine's variant of the language. */
+  /** The CEL variant of another policy engine, such as Kyverno. */
   readonly dialect?: Dialect
 }
 

@@ -18,7 +18,7 @@ export interface RuleOptions {
   readonly schema: unknown
   /** Whether it is the schema of the whole resource. */
   readonly isRoot: boolean
-  /** Whether `oldSelf` is an optional value, so that rules run without one. */
+  /** Whether `oldSelf` is an optional value, so that rules also run if there is no old value. */
   readonly hasOptionalOldSelf: boolean
   readonly resolve?: ResolveReference
 }
@@ -28,7 +28,7 @@ export interface Rule {
   readonly compiled: Compiled
   /** The API server's compile error, or null. */
   readonly error: string | null
-  /** A rule that uses `oldSelf` runs only if there is an old value. */
+  /** A rule that uses `oldSelf` needs an old value, unless `optionalOldSelf` is set. */
   readonly usesOldSelf: boolean
 }
 

@@ -72,7 +72,7 @@ function typeOf(fields: Fields): string {
 
 const stringSchema = readSchema({ type: 'string' })
 
-/** Adds `apiVersion`, `kind` and `metadata`, unless the schema already declares all of them. */
+/** Adds `apiVersion`, `kind`, `metadata.name` and `metadata.generateName`, unless all are declared. */
 export function withResourceFields(schema: Schema): Schema {
   const properties = schema.properties ?? new Map<string, Schema>()
   const metadata = properties.get('metadata')

@@ -20,8 +20,8 @@ import { ForeignValue, type GoFields, type GoValue, toGoFields, toGoValue } from
 import { JsonPatchValue, ObjectValue } from './patchTypes.ts'
 
 /**
- * Converts a JSONPatch value to JSON. The API server panics on an `Object{…}` in a top-level list or map,
- * unless the list was concatenated. Some builds print a non-breaking space after `proto:`. Source:
+ * Converts a JSONPatch value to JSON, with the API server's errors. The server panics on an `Object{…}` in a
+ * top-level map or unconcatenated list. Some server builds print a non-breaking space after `proto:`. Source:
  * kubernetes/kubernetes#142181; cel-go, `ConvertToNative`; apiserver, pkg/cel/mutation/dynamic/objects.go.
  */
 export function toPatchJson(value: Value): Json | ConversionError {
@@ -148,7 +148,7 @@ function convertObjectField(goValue: GoValue): Json | ConversionError {
 
 const isList = (value: GoFields | readonly GoValue[]): value is readonly GoValue[] => Array.isArray(value)
 
-/** Values from concatenated lists or the request are re-wrapped as CEL, so objects become maps. */
+/** Converts a value from a concatenated list or the request. Its objects are treated as CEL maps. */
 function convertGoValue(value: GoValue): Json | ConversionError {
   if (typeof value === 'bigint') return convertInteger(value)
   if (typeof value !== 'object' || value === null) return value

@@ -89,7 +89,7 @@ export class LazyVariables extends OpaqueValue {
   }
 
   #evaluateVariable(name: string, compiled: Compiled): Result {
-    const prefix = `composited variable "${name}" fails`
+    const prefix = `composited variable "${name}" fails` // The API server's wording.
     if (compiled.issues.length > 0) return new CelError(`${prefix} to compile: ${compiled.message}`)
     const { result, cost } = this.#evaluate(compiled)
     this.#cost += cost

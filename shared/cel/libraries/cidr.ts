@@ -50,7 +50,7 @@ const errorPrefix = 'network address parse error during conversion from string: 
 
 function parseCidr(text: string): CidrValue | CelError {
   const network = parseNetwork(text)
-  // The API server repeats the prefix.
+  // The API server's message has this prefix twice.
   if (typeof network === 'string') return new CelError(errorPrefix + errorPrefix + network)
   if (isIpv4Mapped(network.address))
     return new CelError(`${errorPrefix}IPv4-mapped IPv6 address ${quoteGo(text)} is not allowed`)
@@ -106,7 +106,7 @@ export const cidrFunctions: readonly FunctionDefinition[] = [
     (text: string) => parseCidr(text) instanceof CidrValue,
     oneTraversal,
   ),
-  // As upstream, a call whose overload is chosen at run time is charged the cost of the non-string overload.
+  // `costByName`: as upstream, a dynamically dispatched call costs the same as the non-string overload.
   member('containsIP', 'cidr_contains_ip_string', [cidrType, string], bool, containsIpString, {
     cost: containsIpCost(true),
   }),

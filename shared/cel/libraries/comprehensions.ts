@@ -19,7 +19,7 @@ function insertAll(map: MapValue, entries: MapValue): Result {
 
 /** Internal functions that two-variable macros use to build maps. */
 export const comprehensionLibrary: Library = {
-  since: 32,
+  since: 32, // Kubernetes 1.32.
   functions: [
     global(
       operators.mapInsert,

@@ -1,6 +1,6 @@
 /**
- * The Kubernetes CEL libraries and the versions that added them. The standard library is part of
- * `Environment`. Source: apiserver, `pkg/cel/environment/base.go`.
+ * The Kubernetes CEL libraries and the minor versions that added them (0: always). The standard library is
+ * part of `Environment`. Source: apiserver, `pkg/cel/environment/base.go`.
  */
 
 import { authorizerFunctions, selectorFunctions } from './authorizer.ts'

@@ -36,7 +36,7 @@ const joinCost: Cost = ([lhs, rhs]) => Math.ceil((sizeOf(lhs) + sizeOf(rhs)) * t
 type BinaryOperation = (left: Value, right: Value) => Result
 type OperatorSignature = readonly [id: string, left: Type, right: Type, result: Type, cost?: Cost | undefined]
 
-/** Signatures of an operator, which all share one implementation. */
+/** Declares an operator's overloads. As in cel-go, `singleton` is one implementation for all of them. */
 const operator = (
   name: string,
   apply: BinaryOperation,

@@ -54,7 +54,7 @@ function unwrap(list: ListValue): Result {
 
 /** Optional values: the `.?`, `[?` and `{?` syntax and related functions. */
 export const optionalLibrary: Library = {
-  since: 28,
+  since: 28, // Kubernetes 1.28
   types: new Map([['optional_type', types.optional(V)]]),
   functions: [
     global('optional.of', 'optional_of', [V], optionalV, (value: Value) => OptionalValue.of(value)),

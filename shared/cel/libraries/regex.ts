@@ -33,7 +33,7 @@ function findAll(text: string, pattern: string, limit = -1n): Result {
   return new StringList(matches)
 }
 
-/** Constant patterns are compiled before evaluation. */
+/** `patternIndex` identifies the regex argument, which is compiled before evaluation if it is constant. */
 const searchOptions = { ...patternSearch, patternIndex: 1 } as const
 
 export const regexFunctions: readonly FunctionDefinition[] = [

@@ -30,7 +30,7 @@ function equivalent(a: ListValue, b: ListValue): boolean | CelError {
   return isCovered === true ? contains(b, a) : isCovered
 }
 
-/** Charged per overload, so a dynamically dispatched call costs only 1. */
+/** As upstream, the cost applies only if the overload is known at compile time. Other calls cost 1. */
 const pairwiseCost =
   (factor: number): Cost =>
   ([a, b]) =>

@@ -24,6 +24,7 @@ const conversions = new Set([
   ...['bool', 'bytes', 'double', 'duration', 'dyn', 'int', 'string', 'timestamp', 'type', 'uint'],
 ])
 
+/** Compiles a call to a `Step`, the closure that evaluates it. "Plan" is cel-go's term for this phase. */
 export function planCall(planner: NodePlanner, expr: Expr & { kind: 'call' }): PlannedNode {
   const reference = planner.context.references.get(expr.id)
   const name = reference?.type === 'function' ? reference.name : expr.name
@@ -151,6 +152,7 @@ function planFunction(call: Call): Step {
   const { name, id, overloads, resolved, args, steps } = call
   const cost =
     resolved === undefined ? overloads.find(({ costByName }) => costByName === true)?.cost : resolved.cost
+  // In cel-go, a singleton is one implementation shared by all overloads of a function.
   const singleton = overloads.find(definition => definition.singleton !== undefined)?.singleton
   const apply = withErrorNodeId(singleton ?? dispatch(call), id)
   const pattern = planConstantRegex(call)

@@ -152,7 +152,7 @@ class Explainer {
     for (const arg of operands) this.visit(arg)
   }
 
-  /** Annotates the call's result if an argument is a collection. Otherwise annotates the arguments. */
+  /** Annotates the result of a non-boolean function of a collection, such as `size`, or else the arguments. */
   #visitFunction(expr: Expr & { kind: 'call' }): void {
     const operands = expr.target === null ? expr.args : [expr.target, ...expr.args]
     const value = this.#value(expr)

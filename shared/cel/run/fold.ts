@@ -5,6 +5,7 @@ import { CelError, isError, ListValue, MapValue, type Result, type Value } from 
 import { CancellationError, type Frame, type Step } from './frame.ts'
 import type { NodePlanner, PlannedNode } from './planned.ts'
 
+/** A planned comprehension (cel-go's `evalFold`). Slots are indexes into `frame.locals`. */
 interface Fold {
   readonly id: number
   readonly range: Step

@@ -61,7 +61,6 @@ export interface Frame {
   iterations: number
 }
 
-/** Evaluates one node. */
 export type Step = (frame: Frame) => Result
 
 /** Records a node's value in the trace. */

@@ -13,9 +13,9 @@ export interface FunctionDefinition extends Signature {
   readonly cost?: Cost
   /** If true, `cost` also applies to dynamically dispatched calls, which otherwise cost 1. */
   readonly costByName?: boolean
-  /** One implementation for all overloads, which checks types itself. Takes precedence over `call`. */
+  /** As in cel-go, one implementation for all overloads. It checks types itself and overrides `call`. */
   readonly singleton?: (args: readonly Value[]) => Result
-  /** If true, a "no such overload" error omits the argument types. */
+  /** As with cel-go's `DisableTypeGuards`, a "no such overload" error omits the argument types. */
   readonly isUnguarded?: boolean
   /** The index of a regex argument. An invalid constant regex fails at plan time. */
   readonly patternIndex?: number

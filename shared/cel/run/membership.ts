@@ -3,8 +3,8 @@ import type { Step } from './frame.ts'
 import { constant, type PlannedNode } from './planned.ts'
 
 /**
- * Optimizes `value in [constants]` into a zero-cost set lookup, as cel-go does. Returns null if an element is
- * not hashable.
+ * Optimizes `value in [constants]` into a set lookup with no CEL cost, as cel-go does. Returns null if an
+ * element is not hashable.
  */
 export function planSetMembership(operand: Step, list: ListValue): PlannedNode | null {
   if (list.size === 0) return constant(false)

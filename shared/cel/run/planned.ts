@@ -23,7 +23,7 @@ export class PlanError extends Error {
   }
 }
 
-/** A planned node. Constants can be folded, and attributes can take more qualifiers. */
+/** A node compiled for evaluation. Constants can be folded, and attributes can take more qualifiers. */
 export type PlannedNode =
   | { readonly kind: 'constant'; readonly value: Value; readonly run: Step }
   | { readonly kind: 'attribute'; readonly attribute: Attribute; readonly run: Step }

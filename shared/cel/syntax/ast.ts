@@ -68,8 +68,8 @@ export type Expr =
 
 /**
  * Sets `accumulator` to `step` for each element of `range` while `condition` is true, then returns `result`.
- * For maps, `variable` is the key and `second` the value. For lists with two variables, `variable` is the
- * index.
+ * For maps, `variable` is the key and `secondVariable` the value. For lists with two variables, `variable`
+ * is the index.
  */
 export type Comprehension = Node & {
   readonly kind: 'comprehension'

@@ -59,7 +59,7 @@ export const startsOperand = ({ kind, text }: Token): boolean =>
       ? text !== 'in'
       : kind !== 'end' && kind !== 'escaped'
 
-/** A trailing operator is reported twice: at the operator and at the missing operand. */
+/** The error for the missing operand after a trailing operator. The operator gets a separate error. */
 export const unexpectedEnd = ({ start }: Token): CelSyntaxError =>
   syntaxError(`Syntax error: mismatched input '<EOF>' expecting ${operandStart}`, start)
 

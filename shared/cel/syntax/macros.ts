@@ -52,10 +52,7 @@ const receiverMacros: ReadonlyMap<string, Macro> = new Map<string, Macro>([
   ],
 ])
 
-/**
- * Returns null if the call is not a macro.
- * @throws CelSyntaxError if the macro's arguments are invalid.
- */
+/** Returns null if the call is not a macro. @throws CelSyntaxError for invalid arguments */
 export function expandMacro(
   call: MacroCall,
   build: Builder,
@@ -181,7 +178,6 @@ function onlyIf(build: Builder, span: Span, predicate: Expr | null, step: Expr):
   return build.call(span, operators.conditional, [predicate, step, build.accumulator(span)])
 }
 
-/** The filter argument is optional. */
 function splitFilterArgs(rest: readonly Expr[]): {
   readonly filter: Expr | null
   readonly transform: Expr

@@ -43,6 +43,7 @@ export function parse(source: string, options: SyntaxOptions): Expr {
   return new Parser(tokens, issues, options).parse()
 }
 
+/** Error messages mirror cel-go's ANTLR parser. `at` is the source offset where an error is reported. */
 class Parser extends TokenReader {
   readonly #options: SyntaxOptions
   readonly #builder = new Builder()

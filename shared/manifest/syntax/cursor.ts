@@ -19,9 +19,9 @@ export class Cursor {
   readonly text: string
   offset: number
   lineStart: number
-  /** After `skip`: no other token precedes this one on its line. */
+  /** Whether no other token precedes the current one on its line. */
   isFirstOnLine = true
-  /** After `skip`: offset of a tab directly before this token, or -1. */
+  /** Offset of the first tab in the whitespace before the current token, or -1. */
   #tabOffset = -1
   #skippedTo = -1
 

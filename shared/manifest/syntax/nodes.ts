@@ -40,7 +40,7 @@ export class NodeFactory {
     this.#anchors = anchors
   }
 
-  /** Reads an anchor and a tag, and moves to the next token. Outside brackets, stops at the end of the line. */
+  /** Reads an anchor and a tag, and moves to the next token. In block style, stops at the end of the line. */
   readProperties(isFlow: boolean): Properties | null {
     const cursor = this.#cursor
     let properties: Properties | null = null

@@ -28,7 +28,7 @@ export class Parser {
     return this.#isJson ? this.#parseFlowMap() : this.#parseBlockNode(-1, 'explicit')
   }
 
-  /** @param propertyLines preceding lines that had only this node's anchor or tag */
+  /** @param propertyLines the number of preceding lines that had only this node's anchor or tag */
   #parseBlockNode(indent: number, position: Position, propertyLines = 0): TreeNode | null {
     const cursor = this.#cursor
     cursor.skip()
@@ -169,7 +169,7 @@ export class Parser {
     return nodes.list(items, true, start, this.#cursor.offset)
   }
 
-  /** Reads up to the closing bracket. `finishPart` is called after the first node of each comma-separated part. */
+  /** Reads up to the closing bracket. Calls `finishItem` after the first node of each item. */
   #parseFlowItems(closing: string, finishPart: (from: number, first: TreeNode) => void): void {
     const cursor = this.#cursor
     this.#nodes.open()

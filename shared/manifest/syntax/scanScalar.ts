@@ -33,7 +33,7 @@ function extractBreaks(whitespace: string): string {
   return breaks.toString()
 }
 
-/** A single line feed becomes a space; of several, the first is dropped. */
+/** YAML line folding: a single line feed becomes a space, and a longer run loses its first line feed. */
 function fold(breaks: string): string {
   return breaks.startsWith('\n') ? breaks.slice(1) || ' ' : breaks
 }
@@ -56,7 +56,7 @@ function scanPlainLine(cursor: Cursor, isFlow: boolean): string {
   return text.slice(start, end)
 }
 
-/** @param indent column of the enclosing block collection, which does not matter inside brackets */
+/** @param indent column of the enclosing block collection, ignored in flow context */
 export function scanPlain(cursor: Cursor, indent: number, isFlow: boolean): string {
   const first = scanPlainLine(cursor, isFlow)
   let rest: TextBuffer | undefined

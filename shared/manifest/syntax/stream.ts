@@ -44,7 +44,7 @@ export function* parseStream(
   }
 }
 
-/** The first limit that the files exceed together. Builds no trees, so it needs little memory. */
+/** Finds the file at which the combined input first exceeds a limit. Builds no trees, to save memory. */
 export function findOversized<File extends { readonly text: string }>(
   files: readonly File[],
 ): { readonly source: File; readonly message: string } | undefined {

@@ -46,6 +46,7 @@ export interface AuditorOptions {
 
 export interface ObjectAuditResult {
   readonly findings: readonly AuditFinding[]
+  /** The policies and webhooks that apply to the object. */
   readonly coverage: readonly Coverage[]
   /** The number of policy and webhook evaluations. */
   readonly evaluations: number
@@ -115,7 +116,7 @@ export class Auditor {
     const decoded = request.object === null ? null : decodeMutated(request.object, request, cluster)
     const defaultedRequest = decoded?.type === 'decoded' ? { ...request, object: decoded.object } : request
     const run = new Run(defaultedRequest, cluster, this.#options)
-    runMutatingPolicies(run, createReinvocationState(), 0)
+    runMutatingPolicies(run, createReinvocationState(), /* round */ 0)
     const { steps, objects } = run.finish()
     for (const step of steps.filter(({ outcome }) => outcome !== 'notMatched')) {
       results.evaluations++
@@ -155,7 +156,6 @@ export function admissionKindQuery(kind: string) {
 
 const policyCache = new WeakMap<KubeObject, Policy>()
 
-/** Parses a policy, with caching. */
 export function getParsedPolicy(object: KubeObject): Policy {
   const cached = policyCache.get(object)
   if (cached !== undefined) return cached

@@ -1,6 +1,6 @@
 import type { AuditFinding } from './types.ts'
 
-/** Compares an object's findings before and after a draft, and tags each as new, unchanged or removed. */
+/** Compares an object's findings with and without draft policies, and tags each `new`, `same` or `gone`. */
 export function compareFindings(
   baseline: readonly AuditFinding[],
   withDraft: readonly AuditFinding[],

@@ -109,8 +109,8 @@ export class EngineAuditor {
   readonly #uncertainties = new Set<string>()
 
   /**
-   * Collects the rules to audit. Skips rules that are already enforced through a generated Kubernetes
-   * admission policy and binding.
+   * Collects the checks to audit. A check is one rule, paired with its constraint if it has one. Skips checks
+   * that a generated Kubernetes admission policy and binding already enforce.
    */
   constructor(cluster: ClusterState, options: EngineAuditOptions) {
     this.#cluster = cluster

@@ -125,7 +125,7 @@ export function toSarifLevel(effect: AuditEffect): Level {
   return levels[effect]
 }
 
-/** Formats findings as SARIF 2.1.0. */
+/** Formats findings as SARIF 2.1.0. Kyverno and Gatekeeper findings are notes without `countEngines`. */
 export function formatAuditSarif(report: AuditReport, toolVersion: string): string {
   const { assumptions, engines, countEngines = false } = report
   const rules = new Map<string, number>()

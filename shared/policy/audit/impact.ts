@@ -9,8 +9,8 @@ export type ImpactType =
   | 'podsDenied'
   /** No longer denied. */
   | 'allowed'
-  | 'covered'
-  | 'uncovered'
+  | 'covered' // Newly matched by a policy.
+  | 'uncovered' // No longer matched by a policy.
   /** Still matched, but violations are no longer denied. */
   | 'unenforced'
   /** No longer sent to a webhook. */

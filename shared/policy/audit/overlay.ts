@@ -42,7 +42,7 @@ function mapClusterObjects(
   }
 }
 
-/** The cluster after a draft is applied. */
+/** Returns the cluster state with the draft objects added or replaced. */
 export function withDraft(cluster: ClusterState, draft: readonly KubeObject[]): ClusterState {
   const changes = draft.map(after => ({ before: null, after }))
   return mapClusterObjects(cluster, (query, result) =>
@@ -50,7 +50,7 @@ export function withDraft(cluster: ClusterState, draft: readonly KubeObject[]): 
   )
 }
 
-/** The cluster after objects are created, replaced and deleted. */
+/** Returns the cluster state after objects are created, replaced and deleted. */
 export function withChanges(cluster: ClusterState, changes: readonly ObjectChange[]): ClusterState {
   return mapClusterObjects(cluster, (query, result) => applyChanges(result, changes, query))
 }

@@ -6,7 +6,7 @@ import type { AuditedObject, AuditFinding } from './types.ts'
 export type OwnerResolver = (object: AuditedObject) => AuditedObject
 
 export interface OwnerRow extends AuditFinding {
-  /** The grouped results, owners first. Absent if the row is a single result for `object` itself. */
+  /** The grouped findings, owners first. Absent if the row is a single finding for `object` itself. */
   readonly members?: readonly AuditFinding[]
 }
 
@@ -21,7 +21,7 @@ export const ownerDepth = ({ kind }: { readonly kind: string }): number =>
 export const objectKey = ({ apiVersion, kind, namespace, name }: AuditedObject): string =>
   `${isWorkloadKind(kind) ? '' : parseApiVersion(apiVersion).group}/${kind}/${namespace}/${name}`
 
-/** One row for each owner, rule and result. Messages are not compared, because they name objects and field paths. */
+/** Groups by top-level owner, rule and effect. Ignores messages, which name objects and field paths. */
 export function groupByOwner(findings: readonly AuditFinding[], ownerOf: OwnerResolver): readonly OwnerRow[] {
   const groups = Map.groupBy(findings, finding => {
     const { object, effect, change, webhook } = finding

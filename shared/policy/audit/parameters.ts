@@ -21,7 +21,7 @@ export function hasParamKind(policy: KubeObject, change: ObjectChange): boolean 
   )
 }
 
-/** Conservatively returns true for selectors and unreadable bindings. Evaluation gives the exact result. */
+/** Whether the changed object may be a parameter of the policy. True for selectors and unreadable bindings. */
 export function usesParameter(
   policy: KubeObject,
   change: ObjectChange,

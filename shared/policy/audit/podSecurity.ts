@@ -41,7 +41,7 @@ const resources = new Set([
   ...['apps/deployments', 'apps/statefulsets', 'apps/daemonsets'],
 ])
 
-/** Pods and the workloads that create them. ReplicaSets would only repeat their Deployments. */
+/** Pods and the workloads that create them. ReplicaSets would duplicate their Deployments' results. */
 export function podSecurityResources({ served }: ClusterState): readonly ResourceInfo[] {
   return served.resources.filter(
     info => info.version === 'v1' && resources.has(`${info.group}/${info.resource}`),

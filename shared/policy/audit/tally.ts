@@ -36,9 +36,7 @@ export class AuditTally {
     this.#limits = limits
   }
 
-  /**
-   * @param evaluationCount The number of object-policy pairs evaluated.
-   */
+  /** @param evaluationCount the number of object-policy pairs evaluated */
   add(findings: readonly AuditFinding[], objectCount: number, evaluationCount: number): void {
     this.#objectCount += objectCount
     this.#evaluationCount += evaluationCount
@@ -118,6 +116,7 @@ function toGroup({ first, count, namespaces, examples }: GroupTally): AuditGroup
   }
 }
 
+/** Both sides cover the same objects, so the object counts are not added. */
 export function sumTotals(left: AuditTotals, right: AuditTotals): AuditTotals {
   const sum = <Key extends string>(
     a: Partial<Record<Key, number>>,

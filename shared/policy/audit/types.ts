@@ -39,7 +39,7 @@ export interface NotEvaluated extends EngineRuleId {
   readonly objects: number
 }
 
-/** The part of an audit that is about Kyverno and Gatekeeper. */
+/** A summary of the audit's Kyverno and Gatekeeper results. */
 export interface EngineAudit {
   readonly policies: number
   readonly totals: AuditTotals
@@ -63,7 +63,7 @@ export interface AuditFinding extends Partial<Pick<EngineRuleId, 'engine' | 'rul
   /** The policy field that produced the result. */
   readonly field?: string
   readonly object: AuditedObject
-  /** `new` if a draft policy introduces the finding, `gone` if it resolves it. Absent without a draft. */
+  /** Whether the draft policy introduces (`new`) or resolves (`gone`) the finding. Absent without a draft. */
   readonly change?: AuditChange
   /** The engine rule that this native policy was generated from. */
   readonly generatedFrom?: EngineRuleId
@@ -116,10 +116,7 @@ export interface AuditCaveats {
   readonly assumptions: readonly string[]
   /** Absent if the cluster has no policy engine and no reports. */
   readonly engines?: EngineReport
-  /**
-   * If true, Kyverno and Gatekeeper results keep their severity in SARIF output. Otherwise they have the
-   * level `note`.
-   */
+  /** Whether Kyverno and Gatekeeper results keep their severity in SARIF, instead of becoming notes. */
   readonly countEngines?: boolean
 }
 

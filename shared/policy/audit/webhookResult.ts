@@ -11,7 +11,7 @@ import type { AuditFinding } from './types.ts'
 
 const noVariables = new DeclaredVariables()
 
-/** Whether the API server would call a webhook for a request. Null if the webhook does not match. */
+/** Predicts a webhook's effect on a request without calling it. Null if the webhook does not match. */
 export function auditWebhook(
   { webhook, matchConditions }: CompiledWebhook,
   run: Run,

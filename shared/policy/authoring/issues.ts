@@ -1,4 +1,4 @@
-/** Shortens a CEL compile error by removing the list of expected tokens and the empty container name. */
+/** Simplifies a CEL compile error: rewords an unexpected EOF, and removes the "(in container '')" suffix. */
 export function describeIssue(message: string, source: string): string {
   if (!/mismatched input '<EOF>'/.test(message)) return message.replace(" (in container '')", '')
   const missing = findMissingBracket(source)
@@ -9,7 +9,7 @@ export function describeIssue(message: string, source: string): string {
 
 const closingBrackets: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' }
 
-/** The bracket that would close the innermost open one, or an empty string. */
+/** The quoted bracket that would close the innermost open one, or an empty string. */
 function findMissingBracket(source: string): string {
   const expectedBrackets: string[] = []
   const stripped = source.replace(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|\/\/.*$/gm, '')

@@ -168,7 +168,7 @@ export const policyTemplates: readonly PolicyTemplate[] = [
   },
 ]
 
-/** The policy, its parameters if it has any, and a binding that only warns. */
+/** Returns the YAML of the policy, its parameter ConfigMap if any, and a binding that only warns. */
 export function templateManifest({ name, group, resources, spec, parameters }: PolicyTemplate): string {
   const policy = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -81,7 +81,7 @@ function getBindingOutcome(binding: CatalogBinding, namespace: CatalogNamespace)
   return state === undefined ? { state: 'inactive', reason: 'The binding has no action.' } : { state, reason }
 }
 
-/** Returns a function that lists the namespaces a binding selects, or null if that is unknown. It caches by condition. */
+/** Returns a memoized function that lists the namespaces a binding selects, or null if unknown. */
 export function createNamespaceResolver(
   namespaces: readonly CatalogNamespace[] | null,
 ): (binding: CatalogBinding) => readonly string[] | null {

@@ -69,12 +69,11 @@ export function getPodSecurityPolicies(namespaces: readonly CatalogNamespace[]):
   })
 }
 
-/**
- * Returns the namespace's Pod Security settings as a single policy, with one binding for each active mode.
- */
+/** Returns the namespace's Pod Security settings as one policy, with a binding for each active mode. */
 export function getNamespacePodSecurity({ labels }: CatalogNamespace): CatalogPolicy {
   const bindings = getActiveModes(labels ?? {}).map(({ mode, level }): CatalogBinding => {
     const state = ({ enforce: 'enforced', warn: 'warned', audit: 'audited' } as const)[mode]
+    // Without its own label, the warn mode inherits the enforce level.
     const source = labels?.[`${labelPrefix}${mode}`] === undefined ? 'enforce' : mode
     const label = `${labelPrefix}${source}`
     const reason = `The namespace has the label ${label}=${labels?.[label]}.`

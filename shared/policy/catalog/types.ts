@@ -52,7 +52,7 @@ export interface CatalogBinding {
   /** The `binding` URL parameter. */
   readonly id: string
   readonly name: string
-  /** The caption in the graph, such as `Binding` or `Constraint`. */
+  /** Shown in the graph, such as `Binding` or `Constraint`. */
   readonly role: string
   readonly ref: ObjectRef | null
   readonly actions: readonly PolicyAction[]

@@ -3,7 +3,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { type Fields, fieldsOf, isMapping, listOf, ownValue, stringOf } from '#shared/kube/index.ts'
 import { atomicPathsByResource, atomicPodSpecPaths } from './atomicPaths.ts'
 
-/** Returns the atomic field paths of a built-in resource. Paths omit list indices. */
+/** Returns the fields that server-side apply replaces whole instead of merging. Paths omit list indices. */
 function builtInPaths(resource: string): readonly string[] {
   const template = podTemplatePath(resource)
   return [

@@ -4,6 +4,7 @@ import { reportBudget } from '#test/support/budget.ts'
 import { createSources, parseObjects } from '#test/support/findings/builders.ts'
 import { runChecks } from './runChecks.ts'
 
+// Fixture keys such as `hook` and `policy` name a default object, and the value overrides its fields.
 function createWebhooks(count: number) {
   const [object] = parseObjects('mutatingHook: {sideEffects: Some, reinvocationPolicy: IfNeeded}')
   const [webhook] = (object as unknown as { webhooks: object[] }).webhooks

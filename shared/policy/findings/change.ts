@@ -15,7 +15,7 @@ const maxUnchangedLength = 240
 
 /**
  * Renders a patch as YAML before and after. Unchanged entries of the enclosing lists are omitted, because a
- * configuration can have hundreds.
+ * webhook configuration can have hundreds.
  */
 export function createFixDiff(
   object: FindingObject,
@@ -73,7 +73,7 @@ function toExcerpt(value: unknown, paths: readonly (readonly string[])[]): unkno
   if (typeof value === 'string') return truncate(value, paths.length > 0)
   if (Array.isArray(value)) {
     const changedIndexes = new Set(paths.filter(path => path.length > 1).map(path => Number(path[0])))
-    // Show the whole list if items are added or removed.
+    // Omit unchanged items only if every path points inside a different item.
     const showAll = paths.length === 0 || changedIndexes.size < paths.length
     const indexes = showAll ? value.keys() : [...changedIndexes].sort((a, b) => a - b)
     return [...indexes].flatMap(index =>

@@ -71,6 +71,7 @@ it('does not mention webhooks in the fix for an APIService', () => {
   const apiService =
     '{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.acme.io}, spec: {service: {namespace: acme, name: hook}}}'
   const finding = getFindings(apiService, { endpoints: [false] }).find(({ id }) => id === 'service-not-ready')
+  // `fix.words` describes the fix, and `why` explains the finding.
   expect(finding?.fix.words).toContain('APIService')
   expect(`${finding?.why} ${finding?.fix.words}`).not.toMatch(/webhook|failurePolicy/)
 })

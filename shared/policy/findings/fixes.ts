@@ -5,7 +5,7 @@ import { pointer, setFieldOperation } from './change.ts'
 /** Set on every namespace to the namespace's name. */
 const nameLabel = 'kubernetes.io/metadata.name'
 
-/** Returns operations that add namespace exclusions to the namespaceSelector at `path`. */
+/** Returns JSON patch operations that add namespace exclusions to the namespaceSelector at `path`. */
 export function addNamespaceExclusions(
   content: unknown,
   path: readonly (string | number)[],
@@ -34,7 +34,7 @@ export function valueAt(content: unknown, path: readonly (string | number)[]): u
   )
 }
 
-/** Removes an operation from the rules at `path`, except from rules that list no other operation. */
+/** Returns a patch that removes an operation, such as DELETE, from each rule at `path` that has others. */
 export function removeOperation(
   content: unknown,
   path: readonly (string | number)[],

@@ -7,7 +7,7 @@ export interface MutatedField {
   readonly path: readonly string[]
   /** The list item's name or the map key if it is a literal, such as `proxy`. Otherwise empty. */
   readonly item: string
-  /** The literal value as text. Null if it is computed. */
+  /** The literal's type and value, such as `int 3`. Null if the value is computed. */
   readonly value: string | null
 }
 

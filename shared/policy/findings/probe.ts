@@ -5,7 +5,7 @@ import { identityOf, itemsOf, type Labels } from '#shared/kube/index.ts'
 import type { FindingSources } from './checkInput.ts'
 import type { Probe } from './probedRequest.ts'
 
-/** Always includes the name label, even if the namespace is unknown. */
+/** Always includes `kubernetes.io/metadata.name`, even if the namespace is unknown. */
 export function getNamespaceLabels(sources: FindingSources, name: string): Labels {
   const namespace = itemsOf(sources.namespaces).find(object => identityOf(object).name === name)
   return {
@@ -15,8 +15,8 @@ export function getNamespaceLabels(sources: FindingSources, name: string): Label
 }
 
 /**
- * Whether a webhook is definitely called for an object without labels. Returns false if the result is
- * unknown, such as when it depends on the authorizer.
+ * Whether a webhook is definitely called for `probe`, a synthetic request for an object without labels.
+ * Returns false if the result is unknown, such as when it depends on the authorizer.
  */
 export function isCalled(sources: FindingSources, webhook: Webhook, probe: Probe): boolean {
   const { group, version, resource } = probe.resource

@@ -3,7 +3,7 @@ import { fieldsOf } from '#shared/kube/index.ts'
 import type { CompiledExpressions } from './expressions.ts'
 import type { Probe } from './probedRequest.ts'
 
-/** Whether all match conditions are true for a probe. Errors and authorizer checks count as false. */
+/** Whether a probe (a synthetic request) meets all match conditions. Errors and authorizer checks fail. */
 export function matchesConditions(compiled: CompiledExpressions, probe: Probe): boolean {
   if (compiled.skippedFields.length > 0) return false
   const { group, version, kind } = probe.kind

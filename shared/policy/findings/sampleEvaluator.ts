@@ -153,7 +153,7 @@ export class SampleEvaluator {
     isCancelled: () => boolean,
   ): unknown {
     const outcome = group.evaluate(expression.compiled)
-    // Compile errors are reported by a separate check.
+    // `unanswered` means that the expression needs the authorizer. A separate check reports compile errors.
     if (outcome.kind === 'unanswered' || expression.compiled.issues.length > 0) return null
     // A canceled evaluation is inconclusive.
     if (isCancelled()) return null

@@ -58,7 +58,7 @@ export function getExpressionGroups(object: KubeObject): readonly ExpressionGrou
 }
 
 export interface TypeCheckOptions {
-  readonly minor: number
+  readonly minor: number // The Kubernetes minor version.
   readonly kinds: readonly { readonly kind: string; readonly schema: SchemaSet }[]
   readonly params: SchemaSet | null
 }

@@ -199,7 +199,7 @@ const qualifiedName = (object: KubeObject): string =>
 function resolveOperation({ values }: SuiteContext, policy: EnginePolicy, resource: KubeObject): Operation {
   const findByName = (list: readonly unknown[], name: string): unknown =>
     list.find(item => textAt(item, 'name') === name)
-  // Only legacy policy kinds support per-resource values.
+  // Only deprecated policy kinds support per-resource values.
   const resources = policy.isDeprecated
     ? listAt(findByName(listAt(values, 'policies'), policy.ref.name), 'resources')
     : []

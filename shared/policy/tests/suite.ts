@@ -6,7 +6,7 @@ import { nearestName } from '#shared/text/index.ts'
 /** A path in the suite document. */
 export type Path = readonly (string | number)[]
 
-/** A malformed suite. */
+/** Thrown for a malformed test suite. */
 export class SuiteError extends Error {
   readonly path: Path
 
@@ -25,7 +25,7 @@ export interface BuiltIns {
 export interface SuiteSource {
   readonly builtIns: BuiltIns
   readonly now: number
-  /** The objects of a file or folder, relative to the suite. @throws SuiteError at `path` */
+  /** Loads the objects in a file or folder, relative to the suite. @throws SuiteError at `path` */
   load(file: string, path: Path): readonly Fields[]
 }
 

@@ -84,7 +84,7 @@ export function createTestCluster(
   )
   const byKind = Map.groupBy(normalized, object => keyOf(typeOf(object)))
   const cluster: TestCluster = {
-    minor: 36,
+    minor: 36, // Kubernetes 1.36
     now,
     served: { resources, failedGroups: new Set(), isComplete: true },
     resourceOf,

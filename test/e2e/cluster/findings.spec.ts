@@ -115,6 +115,7 @@ test('shows whether a webhook works and how slow it is', async ({ page, open }) 
   const manifest = readFileSync('test/cases/window/webhook-wrong-ca.yaml', 'utf8')
     .replace('namespace: hooks', 'namespace: default, path: /slow')
     .replace('sideEffects:', 'timeoutSeconds: 4\n    sideEffects:')
+  // Public root CAs form a valid bundle that did not sign the webhook's certificate.
   await cluster.apply(manifest.replaceAll('CA_BUNDLE', btoa(rootCertificates.slice(-3).join('\n'))))
   await open({ kubeconfig: cluster.kubeconfig })
   await openFindings(page)

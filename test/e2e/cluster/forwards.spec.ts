@@ -33,7 +33,7 @@ async function openDeployment(page: Page): Promise<void> {
   await page.keyboard.press('/')
   await page.keyboard.type('127.0.0.1')
   await page.keyboard.press('Enter')
-  await page.keyboard.press('g')
+  await page.keyboard.press('g') // Select the first row.
   await page.keyboard.press('Enter')
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
   await page.keyboard.press('ControlOrMeta+k')

@@ -15,7 +15,7 @@ async function typeInPalette(page: Page, text: string, key?: 'Enter'): Promise<v
   if (key !== undefined) await page.keyboard.press(key)
 }
 
-/** Waits until the given kind is the top result, since other kinds have objects with the same name. */
+/** Opens an object from the palette once it is the top result, since other kinds share its name. */
 async function openObject(page: Page, kind: string, name: string): Promise<void> {
   await typeInPalette(page, name)
   await expect(page.getByRole('option', { selected: true })).toHaveAccessibleName(

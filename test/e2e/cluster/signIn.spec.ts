@@ -114,7 +114,7 @@ test('an exec plugin prompts in the window, can be canceled, and prompts again o
   await expect(prompt(page)).toContainText('MFA code')
   await respond(page, '123456')
   await expect(prompt(page)).toHaveCount(0)
-  // The modal review stayed open underneath and is still usable.
+  // The review dialog stayed open underneath and is still usable.
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /to corp/ })

@@ -99,6 +99,7 @@ test('shows the verb, resource and scope of forbidden requests', async ({ page, 
   await expect(page.getByRole('main')).toContainText(/all namespaces/i)
   await expect(page.getByRole('main')).toContainText('enter its name in the Namespaces menu')
   await expectAccessible(page)
+  // Routes that start with `l/` are lists, and those with `o/` are single objects.
   await goTo(page, 'l/core/v1/nodes')
   await expect(page.getByRole('heading', { name: 'No permission to list Nodes', exact: true })).toBeVisible()
   await expect(page.locator('[data-view-active]')).not.toContainText('Namespaces menu')
@@ -113,6 +114,7 @@ test('shows the verb, resource and scope of forbidden requests', async ({ page, 
   await navigation.getByRole('link', { name: 'Webhooks' }).click()
   await expect(page.getByRole('main')).toContainText(/no permission|could not load|forbidden/i)
   await expectAccessible(page)
+  // `fleet` is the URL of the multi-cluster view.
   await goTo(page, 'fleet')
   await expect(page.getByRole('main')).toContainText('Could not load policies and webhooks')
   await openSection(page, 'Violations')

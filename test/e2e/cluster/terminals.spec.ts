@@ -99,7 +99,7 @@ test('resizes, exits, reopens and switches between shells with the keyboard', as
   await expect(screen(page)).toContainText('42 again')
   await expect(page.getByRole('contentinfo')).toContainText('2 terminals')
 
-  // Terminals run in the engine, so they survive a page reload.
+  // Terminals run in the main process, so they survive a page reload.
   await page.reload()
   await expect(dockTabs(page)).toHaveCount(2)
   await page.keyboard.press('ControlOrMeta+Shift+ArrowDown')

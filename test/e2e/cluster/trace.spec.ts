@@ -4,6 +4,7 @@ import { linkChecker } from '../traceExamples.ts'
 
 const manifest = (namespace: string): string =>
   linkChecker.replace('namespace: platform', `namespace: ${namespace}`)
+/** `whatif` is the route of the Trace view. */
 const tracePath = (yaml: string): string => `whatif?${new URLSearchParams({ object: 'yaml', yaml })}`
 
 test('finds the denying policy among 300, and the API server confirms it', async ({ page, openOverview }) => {

@@ -38,7 +38,7 @@ test.afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-/** Opens the cluster and selects the pod using only the keyboard. */
+/** Opens the cluster and selects the pod using only the keyboard. `g` moves to the first row. */
 async function openPod(page: Page): Promise<void> {
   await expect(
     page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /127\.0\.0\.1/ }),

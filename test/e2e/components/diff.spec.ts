@@ -26,6 +26,7 @@ test('the N and P keys move to the next and previous change', async ({ page }) =
     ['p', 'replicas: 3'],
   ] as const) {
     await page.keyboard.press(key)
+    // `data-reached` marks the current change.
     await expect(differences(page).locator('[data-reached]')).toContainText(line)
   }
 })

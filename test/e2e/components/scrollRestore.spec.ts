@@ -1,6 +1,7 @@
 import { expect } from '../fixtures.ts'
 import { test } from './harness.ts'
 
+// Restores row 50 while the list grows through `rowCounts`. Each row is 10 px high.
 for (const [title, counts, scrollTop] of [
   ['restores the scroll position when rows load in batches', [53, 70, 90], 500],
   ['scrolls to the end of a list that has become too short', [20, 53], 430],

@@ -76,6 +76,7 @@ test('configures the native menus and dialogs', async () => {
       void Promise.reject(new Error('test error'))
     }, null)
     await poll(() => getMessageBoxes(desktop)).toHaveLength(2)
+    // The mock records a message box without a parent window as blocking.
     expect.soft((await getNativeRecord(desktop)).blockingDialogs).toEqual([])
   })
 

@@ -1,4 +1,4 @@
-// Tests the real electron-updater against a local feed, with the mock simulating an AppImage.
+// Tests the real electron-updater against a local feed, with a mock Electron that simulates an AppImage.
 import { createHash } from 'node:crypto'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -57,6 +57,7 @@ test('checks, downloads and installs only with consent', async () => {
   const config = { provider: 'generic', url: `http://127.0.0.1:${feed.port}`, updaterCacheDirName: 'updates' }
   await writeFile(join(home, 'resources/app-update.yml'), JSON.stringify(config))
   const desktop = await start()
+  /** If an update is available, button 0 declines it and button 1 downloads it. */
   const checkForUpdates = async (buttonIndex: number, message: RegExp): Promise<void> => {
     await stubMessageBoxes(desktop, buttonIndex)
     await clickMenuItem(desktop, 'checkForUpdates')

@@ -11,7 +11,7 @@ const labels = [
   'platform · acme-testing',
 ] as const
 
-/** Fails if the text reaches beyond an element that clips it. */
+/** Fails if an ancestor clips the text horizontally. */
 async function expectUnclipped(text: Locator): Promise<void> {
   await expect(text).toBeVisible()
   const clippingClassName = await text.evaluate(element => {

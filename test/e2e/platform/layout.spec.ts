@@ -1,4 +1,4 @@
-/** Set LAYOUT_SHOTS to a folder to save every screen in both themes. */
+/** Checks every view for layout problems. Set LAYOUT_SHOTS to a folder to save screenshots in both themes. */
 import type { Page } from '@playwright/test'
 import { routes } from '#renderer/routing/routes.ts'
 import { pathOf } from '../../support/platform/api.ts'
@@ -39,7 +39,7 @@ const auditPolicy = [
 
 /** URL suffixes for each route. Unlisted routes are visited without parameters. */
 const routeSuffixes: Readonly<Record<string, readonly string[]>> = {
-  // Skipped: a redirect and an alias of Trace.
+  // Skipped: `start` redirects, and `pipeline` is an alias of the Trace view (`whatif`).
   start: [],
   pipeline: [],
   map: ['?namespace=', '?namespace=boutique'],

@@ -10,7 +10,7 @@ import { expect, test } from '../platform.ts'
 
 test.skip(!existsSync(archive), 'the shared folder has no platform.tar.gz')
 
-/** Finds text that renders smaller than 11 px, and names that are truncated. */
+/** Finds text that renders smaller than 11 px, and names (the bold spans) that are truncated. */
 function findIllegibleText(nodes: Locator): Promise<readonly string[]> {
   return nodes.locator('span').evaluateAll(spans =>
     spans

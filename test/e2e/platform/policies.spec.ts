@@ -6,7 +6,7 @@ import { expectAccessible } from '../fixtures.ts'
 import { goTo, openInSidebar } from '../navigation.ts'
 import { expect, test } from '../platform.ts'
 
-/** Runs a task from Overview. An action is a click, a shortcut, or text followed by Enter. */
+/** Starts on Overview. An action is a click, a shortcut, or text followed by Enter. */
 async function runTask(page: Page, ...actions: readonly (() => Promise<void>)[]): Promise<void> {
   expect(actions.length).toBeLessThanOrEqual(3)
   await expect(page).toHaveURL(/\/overview$/)

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { sidebar } from '../navigation.ts'
 
+/** `no-latest-tag` differs from the sample cluster's policy. The name with markup must render as text. */
 const snapshotYaml = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: {name: no-latest-tag}
@@ -37,6 +38,7 @@ test('compares open contexts side by side and shows the diff for a cell', async 
   await page.keyboard.press('Control+Enter')
   await page.getByRole('heading', { name: 'Overview of policies.yaml' }).waitFor()
   await page.evaluate(() => {
+    // `fleet` is the URL of the Clusters view.
     location.hash = '#/c/sample/fleet'
   })
   const grid = page.getByRole('grid', { name: 'Policies and webhooks by context' })

@@ -26,6 +26,7 @@ test('traces a Gatekeeper denial, saves it as a test, and opens rules from paste
 }) => {
   await open()
   await expect(page.getByRole('region', { name: 'Problems' })).toBeVisible()
+  // `whatif` is the URL of the Trace view.
   await goTo(page, `whatif?${new URLSearchParams({ object: 'yaml', yaml, webhooks: 'allow' })}`)
   const view = page.locator('[data-view-active]')
   const verdict = view.getByRole('status', { name: 'Verdict' })

@@ -234,6 +234,7 @@ test('renders hostile content in the admission views as plain text', async ({ pa
     await navigate(page, `${routePrefix}/findings`)
     await expect(page.getByRole('listbox', { name: 'Findings' }).getByRole('option').first()).toBeVisible()
     await expectInert(page, 'findings')
+    // `/fleet` is the route of the cluster comparison.
     await navigate(page, `${routePrefix}/fleet`)
     const cells = page.getByRole('grid', { name: 'Policies and webhooks by context' }).getByRole('gridcell')
     await cells.first().click()

@@ -10,6 +10,7 @@ test('is read-only until invalid settings are repaired or reset', async ({ page,
   const folder = settingsFolder(isolatedEnv(dataFolder), process.platform)
   const file = join(folder, 'settings.json')
   const tabs = JSON.stringify({ sample: { active: 0, addresses: ['#/c/sample/webhooks'] } })
+  // The trailing comma makes the JSON invalid. `protectedContexts` is the stored key for read-only contexts.
   const invalidJson = `{\n  "tabs": ${tabs}, "protectedContexts": ["prod-*"],\n}\n`
   await mkdir(folder, { recursive: true })
   await writeFile(file, invalidJson)

@@ -27,7 +27,8 @@ test('opens logs from a list by keyboard, then follows, searches, filters, pause
   page,
   open,
 }) => {
-  // Use a new backend: a shared one can be 15 s old, and the rollout at 25 s deletes the web Pods.
+  // `open({})` starts a new backend. The sample cluster replaces its web Pods 25 s after it starts, and a
+  // shared backend can already be 15 s old.
   const { dataFolder } = await open({})
   await openPods(page)
   const pods = page.getByRole('grid', { name: 'Pods' })
@@ -113,6 +114,7 @@ test('applies log filters and display options', async ({ page, open }) => {
     await page.keyboard.press('Enter')
     await expect(page.getByRole('region', { name: 'Line details' })).toContainText('hostname')
     await expectAccessibleInBothThemes(page)
+    // Leave the logs view, so that the next step starts with a new one. `journal` is the History route.
     await goTo(page, 'journal')
     await expect(log(page)).toHaveCount(0)
   })

@@ -201,6 +201,7 @@ test('shows and exports the map of a snapshot', async ({ page, open }) => {
     await expect(viewer.locator('parsererror')).toHaveCount(0)
     await expect(viewer.locator('text', { hasText: 'db-password' })).toBeVisible()
     const width = Number(await viewer.locator(':root').getAttribute('width'))
+    // A PNG stores its width at byte 16. The export uses twice the SVG's resolution.
     expect([png.toString('latin1', 1, 4), png.readUInt32BE(16)]).toEqual(['PNG', width * 2])
     await viewer.close()
   })

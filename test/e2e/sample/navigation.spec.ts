@@ -49,6 +49,7 @@ test('navigates with the sidebar and preview tabs', async ({ page, open }) => {
   })
 
   await test.step('views are grouped under their sidebar entry and keep their old URLs', async () => {
+    // Maps each sidebar entry to its view titles and URL segments. Some segments are former view names.
     for (const [entry, paths] of Object.entries({
       Overview: { Overview: 'overview', Events: 'events', Usage: 'usage' },
       Policies: {
@@ -196,6 +197,7 @@ test('stored key overrides replace the default keys', async ({ page, open }) => 
   const pods = page.getByRole('grid', { name: 'Pods' })
   // The active row follows its Pod when rows arrive above it, so wait for all 42 sample Pods.
   await expect(pods).toHaveAttribute('aria-rowcount', '43')
+  // Only the two Alt+N presses have an effect. The other keys are defaults that were overridden.
   for (const key of ['ControlOrMeta+k', 'Alt+n', 'j', 'd', 'Alt+n']) await page.keyboard.press(key)
   const activeRowId = await pods.getAttribute('aria-activedescendant')
   await expect(page.locator(`[id="${activeRowId}"]`)).toHaveAttribute('aria-rowindex', '3')

@@ -54,6 +54,7 @@ test('opens the dialogs of a Deployment and scales it', async ({ page, open }) =
     const review = dialog(page, 'Scale Deployment shop/cart to 0')
     const change = review.getByRole('listitem').filter({ hasText: /^spec\.replicas/ })
     await expect(change.locator('del, ins')).toHaveText(['2', '0'])
+    // The review attributes the change to the user, not to admission.
     await expect(change).toContainText('you')
     await expect(review).toContainText('replicas: 0')
     await page.keyboard.press('Escape')
@@ -71,6 +72,7 @@ test('opens the dialogs of a Deployment and scales it', async ({ page, open }) =
     await expectAccessible(page)
     await submitReview(page)
     await expect(desiredReplicas(page)).toHaveText('4')
+    // The results panel stays small for a single write.
     expect((await page.getByRole('region', { name: 'Dock' }).boundingBox())?.height).toBeLessThan(150)
     await page.getByRole('button', { name: /^Undo scale Deployment shop\/cart/ }).press('Enter')
     await expect(page.getByRole('dialog')).toContainText('spec.replicas')

@@ -23,7 +23,7 @@ async function expectLinkedRowCount(page: Page, gridName: string, link: Locator)
 }
 
 test('the counts on Overview link to filtered lists', async ({ page, open }) => {
-  // Use a new backend, so that the sample's rollout does not change the counts.
+  // Passing options starts a new backend, so that the sample's rollout does not change the counts.
   await open({})
 
   await test.step('each workload count links to a list with exactly those rows', async () => {

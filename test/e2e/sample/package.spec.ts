@@ -29,6 +29,7 @@ test('the package contains only the bundles and their licenses', () => {
   const bytes = packedFiles.reduce((sum, { content }) => sum + content.length, 0)
   console.log(`figure package.files ${packedFiles.length} files`)
   console.log(`figure package.asar-bytes ${bytes} bytes must ${maxArchiveBytes}`)
+  // The bundles must not contain these build paths. Very short paths would match by accident.
   const folders = [root, join(root, '..'), homedir()].filter(dir => dir.length > 5)
   expect(validateContents(packedFiles, { folders })).toEqual([])
   const licenses = packedFiles.find(({ path }) => path === 'dist/licences.txt')?.content.toString('utf8')

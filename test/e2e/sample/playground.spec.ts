@@ -10,6 +10,7 @@ spec:
     - {name: web, image: "nginx:1.27"}
 `
 
+/** `scratchpad` is the route of the Playground. */
 async function openPlayground(page: Page, query = ''): Promise<void> {
   await expect(sidebar(page)).toBeVisible()
   await page.evaluate(text => {
@@ -35,6 +36,7 @@ test('the Playground evaluates policies and expressions', async ({ page, open })
     await page.keyboard.type('  - expression: params.spec.ma')
     await expect(page.getByRole('option', { name: /^maxReplicas/ }).first()).toBeVisible()
     await page.keyboard.press('Escape')
+    // Leave the Playground before the next step. `journal` is the route of the History view.
     await goTo(page, 'journal')
     await expect(page.getByRole('textbox', { name: 'Policy' })).toHaveCount(0)
   })

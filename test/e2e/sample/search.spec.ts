@@ -7,7 +7,7 @@ test('searches for objects', async ({ page, open }) => {
   await test.step('opens an object by name without opening its list first', async () => {
     await expect(page).toHaveURL(/\/overview$/)
     await page.keyboard.press('ControlOrMeta+k')
-    // The name is unique, because Enter waits only a few seconds for a better match.
+    // Use a unique name: Enter opens the best result after a few seconds, even if the search is unfinished.
     await page.keyboard.type('datasets')
     await page.keyboard.press('Enter')
     await expect(page).toHaveURL(/\/configmaps\/labs\/datasets/)
@@ -40,6 +40,7 @@ test('searches for objects', async ({ page, open }) => {
   })
 
   await test.step('Trace suggests the names of existing objects of the chosen kind', async () => {
+    // `whatif` is the route of the Trace view.
     await goTo(page, 'whatif?op=update&kind=apps/v1/deployments&ns=shop&object=stored')
     await page.getByRole('button', { name: 'Name choose' }).click()
     await page.getByRole('textbox', { name: 'Search: Name' }).fill('car')

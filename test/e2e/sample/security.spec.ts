@@ -23,8 +23,8 @@ baseTest.beforeEach(() => {
 const externalOrigin = (): string => `http://127.0.0.1:${(externalServer.address() as AddressInfo).port}`
 
 /**
- * Forbidden operations and the error that the page monitor must report for each. Calls to eval are deferred,
- * because code that `page.evaluate` runs directly is exempt from the CSP.
+ * Forbidden operations and the error that `collectPageErrors` must report for each. Calls to eval are
+ * deferred, because code that `page.evaluate` runs directly is exempt from the CSP.
  */
 const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp])[] = [
   // biome-ignore lint/security/noGlobalEval: tests that eval is blocked

@@ -25,7 +25,7 @@ const goToSettings = (page: Page, section: string) =>
     location.hash = `#/settings/${id}`
   }, section)
 
-/** Opens the YAML of the first pod of the sample cluster. */
+/** Opens the YAML of the first Pod in the list by pressing `key`. */
 async function openYaml(page: Page, key = 'y'): Promise<void> {
   const pods = page.getByRole('grid', { name: 'Pods' })
   await pods.getByRole('row').nth(2).waitFor()
@@ -79,6 +79,7 @@ test('shows every Settings section', async ({ page, open }) => {
   })
 
   await test.step('nothing is cut off at 200% zoom or at 1024 × 700', async () => {
+    // 512 × 350 is equivalent to 1024 × 700 at 200% zoom.
     for (const size of [
       { width: 512, height: 350 },
       { width: 1024, height: 700 },
@@ -216,7 +217,7 @@ test('lists and removes confirmation patterns, ignored fields and drafts', async
   const patterns = page.getByRole('list', { name: 'Patterns that require confirmation' })
   await expect(patterns).toContainText('*')
   await page.evaluate(() => {
-    location.hash = '#/c/sample/journal'
+    location.hash = '#/c/sample/journal' // The sample cluster's History view.
   })
   await runCommand(page, 'apply yaml')
   const manifest = page.locator('[data-view-active]').getByRole('textbox', { name: 'Manifest' })

@@ -156,6 +156,7 @@ test('restores tabs, their order and scroll position after a restart without con
     await expect(page).toHaveURL(new RegExp(`row=${Math.round(top / 26)}\\b`))
     await keepTab(page)
     await runInPalette(page, 'svc')
+    // `{` switches to the previous tab.
     await page.keyboard.press('{')
     await expect(pods(page)).toBeVisible()
     await expect

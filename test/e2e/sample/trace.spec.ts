@@ -43,6 +43,7 @@ test('traces a kind and a stored object', async ({ page, open }) => {
   await open()
 
   await test.step('lists matching and non-matching steps for a kind, with keyboard navigation', async () => {
+    // The Trace view's URL path is `whatif`, and `pipeline` is an alias for it.
     await goTo(page, 'pipeline?kind=%2Fv1%2Fservices')
     await expect(verdict(page)).toContainText('can match this Service request')
     await expect(sidebar(page).locator('[aria-current]')).toHaveAttribute('title', 'Trace')
@@ -165,6 +166,7 @@ test('traces a pasted manifest, marks the offending field and updates on edits',
   await expect(view(page).getByRole('button', { name: 'Dry run' })).toHaveCount(0)
 })
 
+/** Opens the context of `startHostileCluster`, a local test server that serves the given objects. */
 async function openHostileContext(page: Page): Promise<void> {
   await page
     .getByRole('grid', { name: 'Contexts' })
@@ -265,6 +267,7 @@ test('reports the time to move through 200 webhooks and 50 policies', { tag: '@s
     for (let step = 0; step < 50; step++) await page.keyboard.press('j')
     await expect(steps(page).locator('[data-row]').nth(50)).toBeFocused()
     const longest = await page.evaluate(() => (window as { longest?: number }).longest ?? 0)
+    // Benchmark output format: `figure NAME VALUE UNIT must LIMIT`.
     console.log(`figure trace.step-of-many ${((Date.now() - start) / 50).toFixed(0)} ms must 100`)
     console.log(`figure trace.longest-turn-of-many ${longest.toFixed(0)} ms must 1000`)
   } finally {

@@ -20,6 +20,7 @@ test('a complete snapshot shows that the Pods of an allowed Deployment are denie
   await expect(page).toHaveURL(/#\/c\/snapshot-/)
   const routePrefix = /#\/c\/[^/]+/.exec(page.url())?.[0] ?? ''
   const view = page.locator('[data-view-active]')
+  // `whatif` is the route of the Trace view.
   const openTrace = () =>
     page.evaluate(
       hash => {
@@ -57,6 +58,7 @@ test('a complete snapshot shows that the Pods of an allowed Deployment are denie
 
 test('the write review warns that the Pods will be denied', async ({ page, open }) => {
   await open()
+  // `journal` is the route of the History view.
   await goTo(page, 'journal')
   await runCommand(page, 'apply yaml')
   await page.getByRole('textbox', { name: 'Manifest' }).focus()

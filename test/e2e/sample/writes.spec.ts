@@ -19,6 +19,7 @@ test('applies manifests', async ({ page, open }) => {
   await open()
 
   await test.step('applies a manifest after a dry run, and undoes it from History, by keyboard', async () => {
+    // `journal` is the URL path of the History view.
     await goTo(page, 'journal')
     await runCommand(page, 'apply yaml')
     await setManifest(

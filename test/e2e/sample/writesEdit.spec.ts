@@ -25,6 +25,7 @@ async function openSecondWriter(
   await otherPage.addInitScript(entries => {
     for (const [name, value] of entries) sessionStorage.setItem(name, value)
   }, session)
+  // `journal` is the URL of the change history.
   await otherPage.goto(`${new URL(page.url()).origin}/#/c/sample/journal`)
   await expect(activeView(otherPage)).toBeVisible()
   const submitReview = async () => {
@@ -129,7 +130,7 @@ test('edits a Deployment', async ({ page, open, context }) => {
     await manifest(page).focus()
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.insertText('# draft comment\n')
-    // Wait for completion to settle, or it would consume the first Escape.
+    // Wait for autocompletion to settle, or it would consume the first Escape.
     await expect(savedIndicator(page)).toBeVisible()
     await page.keyboard.press('Escape')
     await expect(manifest(page)).not.toBeFocused()

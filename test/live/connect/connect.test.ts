@@ -1,4 +1,4 @@
-/** Connection cases. The table-driven ones run with both kubectl and Gatehouse, and expect the same result. */
+/** Connection and authentication tests. Most expect the same result from kubectl and Gatehouse. */
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import type { IncomingMessage } from 'node:http'
@@ -175,6 +175,7 @@ testBothClients('continues when a helper keeps standard error open', client => {
   return expectRows(client, config, { onOutput: ['kube-system', () => fs.rmSync(waitFile)] })
 })
 
+// The terminal is emulated with the Linux `script` command.
 const isScriptMissing = process.platform !== 'linux'
 for (const [interactiveMode, interactive, readCommand] of [
   ['IfAvailable', true, '[ -t 0 ] && [ -t 2 ] && read code'],

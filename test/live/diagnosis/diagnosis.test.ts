@@ -19,8 +19,10 @@ const { GATEHOUSE_SEED, GATEHOUSE_RUNS, GATEHOUSE_WAIT_SECONDS } = process.env
 const seed = Number(GATEHOUSE_SEED ?? 1)
 const runs = GATEHOUSE_RUNS ? parseRuns(GATEHOUSE_RUNS) : randomRuns(isSoak ? 300 : 30, seededRandom(seed))
 const timeoutMs = Number(GATEHOUSE_WAIT_SECONDS ?? (isSoak ? 200 : 60)) * 1000
+/** Target detection times for faults that show in object state, and for those that show only in metrics. */
 const goalSeconds = { state: 5, metrics: 70 }
 
+/** Faults that are injected together. */
 type Run = readonly Fault[]
 const nameOf = (run: Run): string => run.map(({ name }) => name).join('+')
 const needsMetrics = (run: Run): boolean => run.some(fault => fault.needsMetrics)
@@ -38,7 +40,7 @@ let skipMinute: () => void
 /** After a failed repair, the remaining runs fail at once instead of timing out one by one. */
 let isRepaired = true
 
-/** Waits for the API server, then for the open stream. Records the time between the two. */
+/** Waits for the fault or repair to take effect, then measures how long the stream takes to report it. */
 async function waitForDiagnosis(run: Run, phase: 'detect' | 'clear'): Promise<void> {
   const activeFaults = phase === 'detect' ? run : []
   const blockedRequests = activeFaults.flatMap(({ blocks }) => blocks ?? [])
@@ -46,7 +48,7 @@ async function waitForDiagnosis(run: Run, phase: 'detect' | 'clear'): Promise<vo
   await waitUntilBlocked(platform.api, blockedRequests)
   const start = performance.now()
   let seconds = 0
-  // State faults must be detected without metrics, so send no traffic until the goal has passed.
+  // State faults must be detected without metrics, so send no traffic until the target time is over.
   let trafficAt = start + (source === 'state' ? goalSeconds.state * 1000 : 0)
   await retry(
     async () => {
@@ -74,6 +76,7 @@ async function waitForDiagnosis(run: Run, phase: 'detect' | 'clear'): Promise<vo
     reportFigure(`diagnosis.${phase}.${nameOf(run)}`, seconds.toFixed(1), 's', String(goalSeconds[source]))
 }
 
+/** Waits until all views, and the CLI in some runs, report the same status for the affected objects. */
 async function waitForAgreement(run: Run): Promise<void> {
   const { dir: home, kubeconfig } = platform.cluster
   const random = seededRandom(seed + runs.indexOf(run))

@@ -1,6 +1,6 @@
 /**
  * Fixed-shape requests, built by the typed API classes of @kubernetes/client-node. Callers send them through the
- * session, so authentication and the write guard apply. The classes load on first use. Never pass a user's manifest
+ * session, so authentication and read-only mode apply. The classes load on first use. Never pass a user's manifest
  * here: the library's serializer drops fields that it does not know.
  */
 import type {

@@ -39,7 +39,7 @@ export interface AuditSessionOptions {
   readonly isSnapshot: boolean
   readonly sourcesFor: SnapshotChecks['sourcesFor']
   readonly onChange: () => void
-  readonly review?: Review
+  readonly review?: Review // The planned writes, if the audit previews their impact.
   readonly owners?: OwnerIndex
 }
 
@@ -93,7 +93,7 @@ export class AuditSession {
   #doneCount = 0
   #totalCount = 0
   #durationMs: number | null = null
-  #draft: readonly KubeObject[] | null = null
+  #draft: readonly KubeObject[] | null = null // Policies and bindings that have not been applied yet.
   readonly ended: Promise<void>
 
   constructor(options: AuditSessionOptions, request: AuditRequest) {
@@ -185,7 +185,7 @@ export class AuditSession {
   }
 
   /**
-   * Fetches the findings so far from the worker, for both native and engine policies.
+   * Fetches the findings so far from the worker, for native, Kyverno and Gatekeeper policies.
    * @throws AppError
    */
   findings(): Promise<readonly AuditFinding[]> {
@@ -204,7 +204,7 @@ export class AuditSession {
     return this.#pendingFetch
   }
 
-  /** The engine rules that match one object but have no result for it. @throws AppError */
+  /** The Kyverno and Gatekeeper rules that match one object but have no result for it. @throws AppError */
   async notEvaluatedFor(object: ObjectId): Promise<readonly NotEvaluated[]> {
     if (!this.#progress?.engines?.notEvaluated.length) return []
     const rules = await this.#readResults({ type: 'auditNotEvaluated', object })

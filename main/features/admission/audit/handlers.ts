@@ -34,7 +34,7 @@ export function auditHandlers(deps: AuditDependencies, audits: OpenAudits) {
         audits.add(audit, request)
         return {
           take: () => audit.view(),
-          update: () => audit.cancel(),
+          update: () => audit.cancel(), // The only update is a request to cancel.
           close() {
             audits.delete(audit)
             audit.close()

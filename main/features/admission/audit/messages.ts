@@ -43,8 +43,9 @@ export interface RegoResults {
 }
 
 export interface AuditProgress {
-  /** Cluster state that the evaluation read. If any was not loaded yet, the batch must be sent again. */
+  /** Cluster state that the evaluation read. */
   readonly dependencies: readonly Dependency[]
+  /** True if a dependency was not loaded yet, so the batch must be sent again. */
   readonly isWaiting: boolean
   /** The resources to audit. */
   readonly resources: readonly ResourceInfo[]
@@ -55,12 +56,11 @@ export interface AuditProgress {
   readonly engines: EngineAudit | null
   /** The names of all engine policies and constraints. */
   readonly engineNames: readonly string[]
-  /**
-   * Pending Rego queries. If there are any, the batch was not counted and must be resent with their results.
-   */
+  /** Pending Rego queries. If there are any, the batch must be resent with their results to be counted. */
   readonly queries: readonly RegoBatch[]
   readonly totals: AuditTotals
   readonly groups: readonly AuditGroup[]
+  /** The number of groups omitted from `groups`. */
   readonly otherGroups: number
   /** Empty unless `AuditConfig.review` is set. */
   readonly impact: readonly ImpactGroup[]

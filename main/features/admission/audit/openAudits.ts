@@ -27,7 +27,7 @@ export class OpenAudits {
     return [...this.#requests.keys()].find(audit => audit.run === run)
   }
 
-  /** The context's latest audit without a draft. */
+  /** Returns the context's most recent audit, ignoring audits of draft policies. */
   latest(context: ContextId): AuditSession | undefined {
     return [...this.#requests].findLast(
       ([, request]) => request.context === context && request.draft === undefined,

@@ -2,7 +2,7 @@ import type { Opa } from '#main/platform/opa/opa.ts'
 import type { RegoResult } from '#shared/admission/engines/model.ts'
 import type { RegoBatch, RegoResults } from './messages.ts'
 
-/** Limits retries, since an inventory change between rounds produces new queries. */
+/** Limits retries, since a change to Gatekeeper's `data.inventory` between rounds produces new queries. */
 const maxRounds = 3
 
 /** Repeats an evaluation until OPA has resolved all of its Rego queries. */

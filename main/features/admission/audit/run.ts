@@ -39,7 +39,7 @@ const maxGroups = 100
 const mediaTypes = { csv: 'text/csv', json: 'application/json', sarif: 'application/sarif+json' }
 const version = process.env.GATEHOUSE_VERSION ?? 'development'
 
-/** Findings that the worker sends in one message. */
+/** The number of findings that the worker sends per message. */
 const pageSize = 2000
 const noRegoResults: RegoResults = { results: new Map(), isFinal: true }
 
@@ -51,7 +51,7 @@ interface Scenario {
 
 const resourceName = ({ group, resource }: ResourceInfo): string => `${group}/${resource}`
 
-/** The worker side of an audit: evaluates batches of objects and accumulates the findings. */
+/** Audits batches of objects in a worker, optionally for a policy `draft` or planned writes (`review`). */
 export class AuditRun {
   readonly #config: AuditConfig
   readonly #store: ClusterStateStore
@@ -217,7 +217,7 @@ export class AuditRun {
     return { cluster: { ...cluster, authorize }, getDependencies }
   }
 
-  /** Returns the current cluster state and, for a draft or review, the state after the changes. */
+  /** Returns auditors for the current cluster state and, for a draft or review, for the changed state. */
   #createScenarios(
     cluster: ClusterState,
     rego: (query: RegoQuery) => RegoResult | undefined,

@@ -17,10 +17,10 @@ export const notFoundReason = 'NotThere'
 export interface AuditSelection {
   /** Policy names, or null for all policies. */
   readonly policies: readonly string[] | null
-  /** Null if the audit has no draft. */
+  /** Manifests to audit as if they were applied, or null. */
   readonly draft: readonly KubeObject[] | null
   readonly policyLists: readonly ObjectListState[]
-  /** The names of engine policies and constraints. */
+  /** The names of Kyverno policies and Gatekeeper constraints. */
   readonly engineNames?: readonly string[]
 }
 

@@ -30,6 +30,7 @@ it.each([namedError, JSON.stringify({ message: namedError })])(
   },
 )
 
+// An N in a prefix stands for a number that changes on every line.
 it.each([
   '',
   '2026-01-01T10:00:0N.1234567Z ',
@@ -47,7 +48,6 @@ it.each([
   for (let width = 20; width < 160; width++)
     for (const pattern of [`.{1,${width}}`, `.{1,${width + 20}}(?: |$)`]) {
       const lines = text.match(new RegExp(pattern, 'g')) ?? []
-      // An N in the prefix stands for a number that changes on every line.
       const log = lines.map((line, index) => prefix.replace('N', String(index + 8)) + line).join('\r\n')
       for (const variant of [log, `$ ./deploy.sh\n${log}\n$ `])
         expect(findDenials(variant).map(findRbacCause), variant).toEqual(expected)

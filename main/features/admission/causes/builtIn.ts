@@ -15,7 +15,7 @@ import {
 } from '#shared/kube/index.ts'
 import { getShortMessage, joinDetails, toLookupResult, toObjectTarget } from './lookup.ts'
 
-/** The whole denial without whitespace, because a wrapped line can split any word. */
+/** The denial without spaces, because line wrapping can split any word. Patterns for it omit spaces too. */
 const compactText = ({ phrase, message }: Denial): string => phrase + message.replaceAll(' ', '')
 
 const inNamespace = (subject: string, { namespace }: Denial): string =>

@@ -22,6 +22,7 @@ const sources = {
   },
 } as unknown as Sources
 
+/** Formats each cause as "policy binding rules", or as its type if it is not a policy. */
 const findSelections = (text: string): readonly string[] =>
   createCauseReader(text, '')(sources, {
     read: () => ({ lists: [], revisions: [] }),

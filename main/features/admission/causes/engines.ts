@@ -13,7 +13,7 @@ import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import type { ObjectListState } from '#shared/kube/index.ts'
 import { getShortMessage, joinDetails, toLookupResult } from './lookup.ts'
 
-/** Reads the engine policies and returns them with their source lists. */
+/** Returns the Kyverno and Gatekeeper policies, and the object lists that they were read from. */
 function readState(sources: Sources): {
   readonly state: EngineState
   readonly lists: readonly ObjectListState[]

@@ -1,4 +1,4 @@
-/** Causes of errors that are not admission denials. */
+/** Finds causes of errors outside admission control. The `Denial` type represents any failed request. */
 
 import type { Sources } from '#main/cluster/live/index.ts'
 import type { Denial } from '#shared/admission/trace/denials.ts'
@@ -7,7 +7,7 @@ import { itemsOf, type ObjectListState } from '#shared/kube/index.ts'
 import { findTimeoutCause } from './dynamic.ts'
 import { getShortMessage, joinDetails, toLookupResult, toObjectTarget } from './lookup.ts'
 
-/** Reads the latest revisions of Helm releases inside a `LiveView`. */
+/** Reads the latest revision of each Helm release. Must be called while a `LiveView` computes its value. */
 export interface RevisionReader {
   read(sources: Sources, query: { namespace: string; hasStatus: (status: string) => boolean }): Revisions
 }
@@ -16,9 +16,7 @@ type Revisions = { readonly lists: readonly ObjectListState[]; readonly revision
 const crdKind = { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' }
 const apiServiceKind = { group: 'apiregistration.k8s.io', kind: 'APIService' }
 
-/**
- * Finds the cause of a conversion, discovery, timeout or Helm error. Returns null for an admission denial.
- */
+/** Finds the cause of a CRD, discovery, timeout or Helm error. Returns null for an admission denial. */
 export function findFailureCause(
   denial: Denial,
   sources: Sources,
@@ -72,6 +70,7 @@ function findReleaseCause(
   const statusPattern = failure?.type === 'helmPending' ? /^pending/ : /^(failed|uninstalling)/
   const hasStatus = (status: string): boolean => api !== '' || statusPattern.test(status)
   const { lists, revisions } = releases.read(sources, { namespace, hasStatus })
+  // Ignore whitespace and backslashes, which change when a message is wrapped or quoted.
   const text = message.replace(/[\s\\]/g, '')
   const matchesFailure = ({ name, description, apis }: HelmRevision): boolean => {
     if (failure?.type !== 'helmFailed') return api === '' || apis.includes(api)

@@ -7,7 +7,7 @@ const maxTargets = 20
 
 /**
  * The result of a search for the cause in `lists`. An object is missing only if every list is complete.
- * @param subject what was searched for, such as `ResourceQuota compute`
+ * @param description what was searched for, such as `ResourceQuota compute`
  */
 export function toLookupResult(
   subject: string,

@@ -10,7 +10,7 @@ export const batchSize = 50
 
 /**
  * Batches the jobs queued in one event loop turn, because round trips are slow when the main thread is busy.
- * All jobs must use the same state key.
+ * All jobs must have the same `stateKey`, which identifies the cluster state cached in the worker.
  */
 export function createBatchRunner(
   worker: AdmissionWorker,

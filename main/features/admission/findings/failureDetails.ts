@@ -22,7 +22,7 @@ export function createFailure(object: FindingObject, finding: Finding | undefine
     detail: evidence.join('\n'),
     responsible: toLinkedObject(object),
     since: 0,
-    remedy: fix?.words,
+    remedy: fix?.words, // `words` is the JSON key of the fix's description.
     finding: key,
   }
 }

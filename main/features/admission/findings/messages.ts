@@ -4,7 +4,7 @@ import type { ExpressionSet, ExpressionTexts } from '#shared/policy/findings/exp
 import type { Probe } from '#shared/policy/findings/probedRequest.ts'
 import type { ExpressionOwner, SampleRun } from '#shared/policy/findings/sampleEvaluator.ts'
 
-/** Worker jobs that compile or evaluate CEL expressions for the findings checks. */
+/** Worker jobs that compile or evaluate CEL for findings. `minor` is the Kubernetes minor version. */
 export type FindingJob =
   | { readonly type: 'compile'; readonly texts: ExpressionTexts; readonly minor: number }
   | {

@@ -15,7 +15,7 @@ import {
   toLinkedObject,
 } from './failureDetails.ts'
 
-/** The findings that explain why calls fail. */
+/** Matches the IDs of findings that explain why webhook calls fail. */
 const callErrorPattern =
   /^(no-target|address-refused|service-(missing|port-missing|no-endpoints|not-ready)|ca-bundle-(missing|unreadable|expired|not-yet-valid)|serving-certificate-.*|review-versions|webhook-(deadlock|failing.*))$/
 

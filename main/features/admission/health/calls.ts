@@ -16,8 +16,8 @@ type Revision = Pick<CallTarget, 'fingerprint'> & Omit<CallEvidence, 'observatio
 const instances = new WeakMap<ApiClient, ObservedCalls>()
 
 /**
- * Tracks webhook call outcomes from API server metrics, Warning events, request errors and tests. One
- * reference-counted instance exists per context.
+ * Tracks webhook call outcomes from API server metrics, Warning events, request errors and manual webhook
+ * tests. One reference-counted instance exists per context.
  */
 export class ObservedCalls {
   readonly metricsPoller: MetricsPoller

@@ -87,6 +87,7 @@ it('diffs only scrapes of the same process, and omits intervals without calls', 
     await poller.read()
   }
   poller.close()
+  // `totals` is the first scrape of a process, and `metrics` is the increase since its previous scrape.
   expect(
     poller.observations.get('mutating/a')?.map(({ source, counts }) => `${source} ${counts.calls}`),
   ).toEqual(['totals 10', 'totals 500', 'metrics 3', 'metrics 1'])

@@ -17,7 +17,7 @@ export class Poll {
 
   /**
    * @param intervalMs delay between the end of one run and the start of the next
-   * @param task must handle expected errors itself
+   * @param task must handle expected errors itself; returns 'soon' to run again after `shortIntervalMs`
    */
   constructor(
     session: ClusterSession,
@@ -43,8 +43,8 @@ export class Poll {
     if (this.#abortController.signal.aborted) return
     const budget = getRequestBudget(this.#session, this.#clock)
     const delayMs = next === 'soon' ? shortIntervalMs : this.#intervalMs
-    // Run anyway if the request budget stays exhausted, so that outages are not hidden. The run is still
-    // charged to the budget.
+    // Once 60% overdue, run even if the request budget is exhausted, so that outages are not hidden. The run
+    // is still charged to the budget.
     const overdueTimer = this.#clock.after(delayMs * 1.6, () => {
       void this.#run()
       budget.spend(1)

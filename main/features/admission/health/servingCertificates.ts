@@ -146,6 +146,7 @@ export class ServingCertificates {
   }
 }
 
+/** Empty if the webhook has no Service with Pods. */
 function keyOf(entry: WebhookEntry): string {
   const service = entry.path.service
   if (service === null || service.state !== 'exists' || service.pods.length === 0) return ''
@@ -158,8 +159,7 @@ function getSkipReason(entry: WebhookEntry): string {
     : 'No Pods were found for the Service.'
 }
 
-// Picks the most likely serving certificate. It must match the server name or be trusted by the CA bundle,
-// and preferably both.
+/** Picks a certificate that matches the server name or is trusted by the CA bundle, preferably both. */
 function selectCertificate({ candidates, reason }: CacheEntry, entry: WebhookEntry): ServingCertificate {
   const bundle = readPem(Buffer.from(entry.webhook.caBundle, 'base64').toString('latin1'))
   const evaluated = candidates.flatMap(({ ref, foundBy, chain }) => {

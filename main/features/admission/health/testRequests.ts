@@ -15,9 +15,7 @@ const operations = ['CREATE', 'UPDATE', 'DELETE'] as const
 /** For wildcard rules, these kinds are tried first. */
 const preferredResources = ['pods', 'configmaps']
 
-/**
- * Generates requests that match a webhook's rules and selectors, from starter manifests and existing objects.
- */
+/** Generates requests that match a webhook's rules and selectors, from templates and existing objects. */
 export async function* generateTestRequests(
   api: ApiClient,
   webhook: Webhook,

@@ -22,7 +22,7 @@ export class WarningEventPoller {
       const kind = api.findKind('', 'Event')
       if (kind === null) {
         this.#markLoaded('The Events API is not served or has not been discovered yet.')
-        return 'soon'
+        return 'soon' // Retry before the regular interval, which 'later' waits for.
       }
       try {
         const page = await api.list(kind, { fieldSelector: 'type=Warning', limit: maxEvents, signal })

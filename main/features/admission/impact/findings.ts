@@ -12,7 +12,7 @@ export interface FindingChanges {
   /** New findings, and those that become more severe. */
   readonly added: readonly Finding[]
   readonly resolved: readonly Finding[]
-  readonly gaps: readonly string[]
+  readonly gaps: readonly string[] // Reasons why the comparison may be incomplete.
 }
 
 /** Runs the configuration checks with and without the changes. */
@@ -34,7 +34,7 @@ export function diffFindings(
     added: after.findings.filter(
       ({ key, severity }) => severities.indexOf(severity) < (ranks.get(key) ?? Infinity),
     ),
-    // Type warnings appear only after a policy is stored, so their absence does not mean resolved.
+    // Type warnings appear only after a policy is stored, so never report them as resolved.
     resolved: before.findings.filter(({ id, key }) => id !== 'type-warnings' && !remainingKeys.has(key)),
     gaps: [
       ...readErrors,
@@ -44,7 +44,7 @@ export function diffFindings(
   }
 }
 
-/** Compiles only the policies whose findings can change. Mutating policies are also checked against each other. */
+/** Compiles only the affected policies, plus all mutating ones, which are checked against each other. */
 export function createScopedProvider(
   { policies, namespaces }: Scope,
   delegate: WorkerExpressions,

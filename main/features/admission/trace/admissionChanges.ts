@@ -24,7 +24,7 @@ interface Write {
 /** Fields that the API server allocates for Services and Jobs after admission. */
 const allocatedFieldPattern = /^spec\.(?:clusterIPs?|ipFamilies|ipFamilyPolicy)$|[nN]odePort$|controller-uid/
 
-/** The fields that admission changes in a write. @throws AppError */
+/** Returns the fields that admission mutates in a write. Throws an AppError if the trace fails. */
 export async function findAdmissionChanges(
   traces: Traces,
   api: ApiClient,

@@ -14,7 +14,7 @@ export interface WorkerRequest {
 
 export interface WorkerReply {
   readonly result: JobResults[Job['type']]
-  /** Replaces the steps of a trace. */
+  /** The steps of a trace result, packed to make the transfer between threads cheaper. */
   readonly steps?: PackedSteps
   readonly podSteps?: PackedSteps
 }

@@ -89,8 +89,8 @@ export class TraceBatch {
 }
 
 /**
- * Runs a series of traces with one OPA process per template instead of per request. The first pass collects
- * the Rego queries. If there are any, their results are cached and `traceAll` runs again.
+ * Runs a series of traces with one OPA process per ConstraintTemplate instead of per request. The first pass
+ * collects the Rego queries. If there are any, their results are cached and `traceAll` runs again.
  */
 export async function traceSeries<Result>(
   deps: TraceDependencies,

@@ -35,7 +35,7 @@ export class BatchState {
   }
 
   /**
-   * Returns the objects that the worker has not received yet. A new `generation` means that it restarted and
+   * Returns the objects that the worker has not received yet. A new generation means that it restarted and
    * needs them all.
    */
   updates(generation: number): readonly StateUpdate[] {

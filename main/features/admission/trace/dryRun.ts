@@ -71,7 +71,7 @@ export const isTimeout = (message: string): boolean =>
   findDenials(message)[0]?.attribution.failure?.type === 'timeout'
 
 /**
- * A server error is an admission result only if it is a timeout or names a step, such as a failing webhook.
+ * A 5xx error counts as a denial only if it is a timeout or names an admission step, such as a webhook.
  * @throws AppError for any other failure
  */
 function toDenial(error: AppError, durationMs: number): DryRunResponse {

@@ -11,7 +11,7 @@ const openApiPath = '/openapi/v3/apis/example.com/v1'
 const crdPath = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/things.example.com'
 const dryRunParameters = [{ name: 'dryRun', in: 'query' }]
 
-/** A fake client that serves only these documents. */
+/** A fake client that serves these documents by path. Other paths fail with `errorKind` (`gone` is a 404). */
 function fakeClient(
   documents: Readonly<Record<string, unknown>>,
   kind: AppErrorKind = 'gone',

@@ -20,7 +20,7 @@ export async function assertDryRunSupported(
   signal: AbortSignal,
 ): Promise<void> {
   if (!supportsDryRun(method, target)) throw unsupportedDryRun(explainNoDryRun(target))
-  // The API server's own groups all honor `dryRun`. It no longer serves `extensions` itself.
+  // All built-in groups honor `dryRun`. `extensions` was removed, so it could be an aggregated API.
   if (isBuiltInGroup(target.group) && target.group !== 'extensions') return
   if (await declaresDryRun(api, method, target, signal)) return
   if (await isCustomResource(api, target, signal)) return

@@ -23,8 +23,8 @@ interface KindEntry {
 }
 
 /**
- * Marks a ResourceQuota whose usage was already copied from the cluster. Copying it again would erase the
- * usage added by later requests.
+ * A sentinel UID for a ResourceQuota whose usage was already copied from the cluster. Copying it again would
+ * erase the usage added by later requests.
  */
 const inheritedUsageUid = 'usage-taken-over'
 

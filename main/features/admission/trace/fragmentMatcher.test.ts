@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { FragmentMatcher } from './fragmentMatcher.ts'
 
+/** The private-use character that replaces masked text. */
 const placeholder = '\u{F0000}'
 const value = 'postgres://admin:C0rrect-h0rse-8attery@db.shop/orders'
 

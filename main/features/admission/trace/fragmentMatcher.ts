@@ -1,7 +1,7 @@
 const minFragmentLength = 8
 /** Beyond this many fragments, only prefixes are matched. */
 const maxFragments = 150_000
-/** The placeholder that replaces each match. */
+/** A private-use code point that replaces each match. */
 const placeholder = '\u{F0000}'
 /** Ordinary words, which are not secret by themselves. */
 const wordPattern = /^(?:[a-z]+|[A-Z]+|-*[A-Z]+-*|[A-Za-z]?[a-z]+(?:[A-Z][a-z]*)+|[A-Za-z]?[a-z.:/_-]+)$/
@@ -20,7 +20,7 @@ export class FragmentMatcher {
     for (const value of values) {
       if (value.length < minFragmentLength) continue
       const prefix = value.slice(0, minFragmentLength)
-      // A phrase that starts with an ordinary word would match too much as a prefix.
+      // A phrase that starts with an ordinary word would cause false prefix matches.
       if (/\s/.test(value) && wordPattern.test(prefix)) this.#addFragments(value)
       else {
         this.#valuesByPrefix.set(prefix, [...(this.#valuesByPrefix.get(prefix) ?? []), value])

@@ -28,7 +28,7 @@ interface StreamOptions {
   readonly isPodOnly?: boolean
 }
 
-/** The trace handlers. The CLI calls `trace`, `check`, `batch` and `series`. */
+/** Runs admission traces. The UI uses `handlers`, and the CLI calls the methods directly. */
 export interface Traces {
   readonly handlers: Handlers
   /** @throws AppError */
@@ -37,9 +37,9 @@ export interface Traces {
   check(api: ApiClient, query: TraceQuery, signal: AbortSignal): Promise<DryRunCheckResult>
   /** Opens a trace that updates as the cluster changes. The caller must close it. */
   watch(api: ApiClient, query: TraceQuery, options: StreamOptions): ReturnType<Handlers['admission.trace']>
-  /** Starts a series of traces. The caller closes it. */
+  /** Opens a batch of traces that share state. The caller must close it. */
   batch(api: ApiClient, options: Omit<BatchOptions, 'worker'>): TraceBatch
-  /** Like `batch`, but batches Rego queries. `traceAll` may run twice, so it must not send requests. */
+  /** Evaluates a batch's Rego queries together. `traceAll` may run twice, so it must not send requests. */
   series<Result>(
     api: ApiClient,
     signal: AbortSignal,

@@ -13,7 +13,7 @@ export function contextOf(stateKey: string): string {
   return stateKey.slice(stateKey.indexOf('\n') + 1)
 }
 
-/** The key of a set of objects, in the main thread and in the worker. */
+/** The cache key of an object query. The main thread and the worker use the same keys. */
 export function objectQueryKey({ group, version, kind, namespace, name }: ObjectQuery): string {
   return JSON.stringify([group, version, kind, namespace, name])
 }
@@ -35,5 +35,5 @@ export function dependencyKey(dependency: Dependency): string {
   }
 }
 
-/** The key of an object within its set. */
+/** The key of an object within a query result. */
 export const objectKey = ({ metadata }: KubeObject): string => `${metadata.namespace ?? ''}/${metadata.name}`

@@ -21,7 +21,7 @@ export type Manifest =
   | { readonly type: 'objects'; readonly objects: readonly ManifestObject[] }
   | { readonly type: 'invalid'; readonly problem: ManifestError }
 
-/** The result of `readObjects` in the form that traces and audits report. */
+/** Parses a manifest into its objects, or an error with its position. */
 export function readManifest(text: string): Manifest {
   const result = readObjects(text)
   if (result.ok)

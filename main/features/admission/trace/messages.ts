@@ -36,7 +36,7 @@ export type StateUpdate =
     }
   /** An object from an earlier document, which later requests see as stored. */
   | { readonly type: 'earlier'; readonly object: KubeObject }
-  /** By `kindKey`. */
+  /** `key` is the result of `kindKey`. */
   | { readonly type: 'schema'; readonly key: string; readonly schema: SchemaLookup }
   | {
       readonly type: 'authorization'
@@ -57,7 +57,7 @@ export type Job =
   | {
       readonly type: 'parse'
       readonly text: string
-      /** Returns only the identity of the objects. Their content stays in the worker. */
+      /** Returns an outline, which only identifies each object. The full objects stay in the worker. */
       readonly isOutline?: boolean
     }
   | {
@@ -90,7 +90,7 @@ export type Job =
   | {
       readonly type: 'audit'
       readonly rego: RegoResults
-      /** In a review, the top-level owner of each object. */
+      /** For an impact preview, the top-level owner of each object. */
       readonly owners: readonly AuditedObject[]
       readonly objects: readonly KubeObject[]
       /** True if the batch must be evaluated now, without waiting for more cluster state. */

@@ -12,7 +12,6 @@ export interface DryRunComparison {
   readonly differences: readonly string[]
 }
 
-/** Maximum number of fields listed by name in a message. */
 const maxFields = 6
 
 /** Merges the result of a dry run into the predicted trace. */
@@ -41,7 +40,7 @@ export function mergeDryRun(trace: Trace, response: DryRunResponse): DryRunCompa
   }
 }
 
-/** Adds the object that the dry run returned, with the steps that may have changed it. */
+/** Appends the object that the dry run returned, and marks the steps that may have changed it. */
 function applyReturnedObject(
   trace: Trace,
   steps: readonly TraceStep[],

@@ -1,4 +1,4 @@
-/** Attributes a dry run's denial and warnings to the rules behind Kyverno's and Gatekeeper's webhooks. */
+/** Attributes a dry run's denial and warnings to individual Kyverno and Gatekeeper rules. */
 
 import { formatOriginTitle } from '#shared/admission/trace/children.ts'
 import { findMentions } from '#shared/admission/trace/mentions.ts'
@@ -28,7 +28,7 @@ function groupMessagesByRule(
   return messages
 }
 
-/** Whether a warning names a rule behind one of the webhooks. */
+/** Whether a warning names a rule that one of the trace's webhooks evaluates. */
 export function isRuleWarning(warning: string, { steps }: Trace): boolean {
   return steps.some(({ children = [] }) => findMentions(warning, children).length > 0)
 }

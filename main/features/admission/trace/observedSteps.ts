@@ -23,7 +23,7 @@ export function applyAllowedResult(
 }
 
 /**
- * The steps after a dry run that was denied. Earlier steps passed and later steps were not reached.
+ * Updates the steps after a denied dry run. Earlier steps passed and later steps were not reached.
  * Steps that run concurrently with the denying step keep their prediction.
  */
 export function applyDeniedResult(

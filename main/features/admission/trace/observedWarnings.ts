@@ -9,7 +9,7 @@ import { markObserved } from './observedSteps.ts'
 
 /**
  * Attributes the API server's warnings to steps. A returned warning proves that its step ran, and predicted
- * warnings that were not returned are cleared.
+ * warnings that were not returned are cleared. Mismatches are appended to `differences`.
  */
 export function withWarnings(
   trace: Trace,
@@ -23,7 +23,7 @@ export function withWarnings(
   const missing = new Set(trace.warnings.filter(warning => !returned.has(warning)))
   for (const warning of missing) {
     const source = attributeWarning(warning)
-    // The request ended before this step.
+    // Not a difference if the request ended before the step that would have warned.
     if (
       source !== null &&
       !result.some(step => matchesAttribution(step, source) && step.isNotReached !== true)

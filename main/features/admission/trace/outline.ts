@@ -29,7 +29,7 @@ function toOutline(object: Fields): Fields {
   return { ...fields, metadata: pickScalars(object.metadata, 'name', 'namespace', 'generateName') }
 }
 
-/** Picks the named fields. A value that is not a scalar becomes an empty list. */
+/** Picks the named fields. Objects and arrays become `[]`, which is small but still not a valid scalar. */
 function pickScalars(object: Fields, ...names: readonly string[]): Fields {
   const fields = Object.entries(object).filter(([name]) => names.includes(name))
   return Object.fromEntries(

@@ -6,7 +6,7 @@ import type { TraceStep } from '#shared/apiserver/request/types.ts'
  */
 export interface PackedSteps {
   readonly values: string
-  /** Each field is an index into `values`. */
+  /** A JSON array of the steps, with each field value replaced by its index in `values`. */
   readonly rows: string
 }
 

@@ -13,7 +13,7 @@ interface PlannedObject {
 }
 
 /**
- * Predicts what admission does with the Pods of the workloads among `objects`, once all of them are stored.
+ * Predicts the admission outcome for each workload's Pods, assuming that all `objects` have been applied.
  * @returns one entry for each object; null for those that are not workloads
  */
 export async function previewPods(

@@ -27,7 +27,7 @@ export interface RequestInputs {
   readonly object: ManifestObject | null
   /** The existing object, if the user provided it. */
   readonly old: ManifestObject | null
-  /** The existing object in the cluster. */
+  /** The list from the cluster in which to look up the existing object. */
   readonly stored: ObjectListState
   readonly user: Subject
   readonly dryRun: boolean

@@ -96,7 +96,7 @@ async function fetchCrd(
 }
 
 /**
- * Builds the test file for a request. Non-engine webhooks are omitted and assumed to allow it.
+ * Builds the test file for a request. Assumes that webhooks other than Kyverno's and Gatekeeper's allow it.
  * @throws AppError
  */
 export async function buildPolicyTest(call: TraceCall, query: TraceQuery) {

@@ -87,7 +87,6 @@ export class ClusterStateLoader {
     return { done: this.#dependencies.length - pendingCount, total: this.#dependencies.length }
   }
 
-  /** The current objects for a query. */
   getObjects(query: ObjectQuery): ObjectListState {
     return this.#lists.get(objectQueryKey(query)) ?? { state: 'loading' }
   }

@@ -36,6 +36,7 @@ export class ClusterStateStore {
   readonly #objects = new Map<string, StoredObjects>()
   readonly #schemas = new Map<string, SchemaLookup>()
   readonly #reviews = new AuthorizationCache()
+  /** Objects from earlier documents of the traced manifest. */
   readonly #earlierObjects = new EarlierObjects()
   /** Resource types defined by CRDs in earlier documents of the traced manifest. */
   readonly #crdResources: ResourceInfo[] = []
@@ -102,7 +103,6 @@ export class ClusterStateStore {
     return stored.cachedList
   }
 
-  /** Whether a dependency is loaded. */
   has(dependency: Dependency): boolean {
     switch (dependency.type) {
       case 'objects':
@@ -116,7 +116,7 @@ export class ClusterStateStore {
     }
   }
 
-  /** The state for one computation. */
+  /** Creates the cluster state for one trace. */
   createRecordedState(options: {
     readonly minor: number
     readonly now: number

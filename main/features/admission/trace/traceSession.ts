@@ -86,10 +86,9 @@ const loadingDebounceMs = 5
 /** Loaded data can lead to further dependencies, so the rounds are limited. */
 const maxRounds = 25
 
-/**
- * A live trace. Watches its dependencies and recomputes it in the worker when they change, until `close`.
- */
+/** A live trace: watches its dependencies and recomputes in the worker when they change, until `close`. */
 export class TraceSession {
+  /** Identifies this session's cluster state in the worker. */
   readonly stateKey: string
   readonly #options: TraceSessionOptions
   readonly #abortController = new AbortController()

@@ -30,6 +30,7 @@ serveJobs(({ job, stateKey, updates, releasedKeys }: WorkerRequest, isCancelled)
   for (const update of updates) getStore(stateKey).apply(update)
   const result = runJob(job, stateKey, isCancelled)
   if (job.type !== 'trace') return { result } satisfies WorkerReply
+  // Steps are sent separately in packed form, which is cheaper to copy between threads.
   const { trace, ...rest } = result as JobResults['trace']
   const pods = trace.pods === undefined ? {} : { pods: { ...trace.pods, steps: [] } }
   return {

@@ -35,10 +35,10 @@ interface AuditResults {
 const noAudit: AuditResults = { findings: [], notEvaluated: [], gaps: [], run: null }
 const noReports: ReportsState = { isLoading: false, hasReports: false, gaps: [], reported: [] }
 const minDebounceMs = 100
-/** Scales the debounce with the number of results, since merging and sorting get slower. */
+/** The debounce grows by 1 ms for this many results, since merging and sorting get slower. */
 const resultsPerMs = 20
 
-/** Watches a scope's reports and audit, and publishes a snapshot after they change. */
+/** Watches a scope's reports and audit, and publishes the results after they change. */
 export class ViolationFeed {
   readonly #deps: FeedDependencies
   readonly #scope: ViolationScope

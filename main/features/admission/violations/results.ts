@@ -1,7 +1,4 @@
-/**
- * Merged violations. `caps` lists the Gatekeeper constraints whose status reports only some of their
- * violations.
- */
+/** Merged violations. `caps` lists the Gatekeeper constraints whose status omits some violations. */
 
 import type {
   Violation,
@@ -23,6 +20,7 @@ export interface Results {
   readonly caps: readonly ViolationCap[]
 }
 
+/** Used for a rule that was not evaluated. Its row has a count in `objects` instead of one object. */
 const noObject = { apiVersion: '', kind: '', namespace: '', name: '' }
 
 export function mergeResults(

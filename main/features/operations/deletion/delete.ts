@@ -23,7 +23,7 @@ export const planDelete: Planner<'delete'> = async (ctx, targets, operation) => 
   const plan = planForTargets(ctx, targets, 'delete', target => {
     const { ref, kind, object } = target
     const name = formatObjectName(kind, ref)
-    // Deleting again is useful only to shorten the grace period.
+    // Deleting again is useful only to shorten the grace period. A negative value means the default.
     if (object.metadata.deletionTimestamp !== undefined && graceSeconds < 0)
       throw operationError('Deleting', `${name} is already being deleted.`)
     return {

@@ -18,7 +18,7 @@ import { kindKey, type OperationContext, type Target } from '../targets.ts'
 
 export interface Effects {
   readonly consequences: readonly Consequence[]
-  /** Objects deleted without an owner reference to a target. Their finalizers also block the deletion. */
+  /** The objects in a deleted Namespace or of a deleted CRD. Their finalizers block the deletion. */
   readonly contents: readonly Target[]
 }
 

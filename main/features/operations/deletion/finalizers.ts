@@ -9,7 +9,7 @@ import { findKnownFinalizer, type LivenessSource } from './knownFinalizers.ts'
 /** A finalizer, the controller that removes it, and that controller's status. */
 export interface FinalizerStatus {
   readonly name: string
-  readonly owner: string
+  readonly owner: string // Describes the controller.
   readonly state: string
   /** Whether the controller appears to be running, or null if unknown. */
   readonly isAlive: boolean | null

@@ -9,7 +9,7 @@ export interface KnownFinalizer {
   readonly liveness: LivenessSource
 }
 
-/** How to check whether the controller is running: by the API server itself, a Lease, or a workload name. */
+/** Where to check that a controller is running: the API server, a Lease, or a workload (partial name). */
 export type LivenessSource =
   | { readonly type: 'server' }
   | { readonly type: 'lease'; readonly name: string }

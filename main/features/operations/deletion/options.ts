@@ -10,11 +10,10 @@ export interface DeletionOptions {
   readonly grace: number
 }
 
+/** `version` checks both the UID and the resourceVersion. */
 export type Preconditions = 'none' | 'uid' | 'version'
 
-/**
- * Kinds that orphan their Pods by default. Source: DefaultGarbageCollectionPolicy in kubernetes/pkg/registry.
- */
+/** Kinds that orphan Pods by default. Source: DefaultGarbageCollectionPolicy in kubernetes/pkg/registry. */
 const orphanByDefault: ReadonlySet<string> = new Set(['batch/v1 Job', 'v1 ReplicationController'])
 
 /**

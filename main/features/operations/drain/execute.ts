@@ -15,10 +15,7 @@ import { Semaphore } from './semaphore.ts'
 
 interface DrainSteps {
   readonly nodes: readonly Target[]
-  /**
-   * Lists the Pods that draining the node would currently have to evict.
-   * @throws AppError
-   */
+  /** Lists the node's current Pods that need eviction. Throws an AppError if the list fails. */
   readonly listPodsToEvict: (node: Target, signal: AbortSignal) => Promise<readonly Target[]>
   /** The number of leading cordon steps. The remaining steps evict `pods`, in order. */
   readonly cordonCount: number
@@ -100,6 +97,7 @@ async function cordonNode(
     )
     if (newPods.length === 0) return null
     const text = `The node is cordoned, but ${pluralize(newPods.length, 'Pod')} scheduled after your review will not be evicted: ${newPods.map(({ ref }) => `${ref.namespace}/${ref.name}`).join(', ')}. Drain the node again.`
+    // `CameLater`: Pods were scheduled on the node after the drain was planned.
     const error = operationError('CameLater', text).body
     if (cordonIndex === undefined) return error
     run.set(cordonIndex, { phase: 'failed', error })
@@ -154,12 +152,13 @@ class DrainRun {
       const result = await this.#tryEvict(index, this.#tracker.latest(pod))
       if (result.type === 'evicted') return true
       if (result.type === 'blocked') {
+        // `NeverMet`: the PDB can never allow this eviction, so do not retry.
         const error = { kind: 'throttled', reason: 'NeverMet', message: result.text } as const
         this.#run.set(index, { phase: 'failed', error })
         return false
       }
       if (result.type === 'rejected') return this.#handleRejection(index, pod, result.error)
-      this.#run.set(index, { phase: 'held', note: result.text })
+      this.#run.set(index, { phase: 'held', note: result.text }) // `held` marks the step as waiting.
       if (await this.#waitToRetry(delays.next().value, pod)) continue
       this.#failWithTimeout(index, result.text)
       return false

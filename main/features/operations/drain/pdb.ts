@@ -120,7 +120,7 @@ function evaluatePdb(pdb: Target, isReady: boolean, pending: readonly Target[]):
   return { type: 'delayed', text, pdbs }
 }
 
-/** Explains why the PDB's Pods are pending. This is not permanent, because an autoscaler may add a node. */
+/** Explains why the PDB's Pods are pending. They only delay eviction, since an autoscaler may add a node. */
 function describePendingPods(pdb: Target, pending: readonly Target[]): string {
   const matchingPods = pending.filter(pod => findMatchingPdbs(pod, [pdb]).length > 0)
   const unscheduled = matchingPods.find(({ object }) => textAt(object, 'spec', 'nodeName') === '')

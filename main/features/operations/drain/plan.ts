@@ -52,7 +52,7 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
   )
   const toCordon = targets.found.filter(node => !isCordoned(node))
   if (evictable.length + toCordon.length === 0) throw nothingToDrainError(evaluated)
-  // Pods that cannot be evicted also get a step, so that the run does not succeed while they remain.
+  // Pods that cannot be evicted also get a request, so that the drain does not succeed while they remain.
   const toEvict = [
     ...evictable,
     ...evaluated.filter(entry => !isNodeBound(entry.skipReason) && !evictable.includes(entry)),
@@ -183,7 +183,7 @@ function describeSkipped(evaluated: readonly ClassifiedPod[]): readonly Conseque
   })
 }
 
-/** Describes the Pods blocked by PDBs, grouped by reason. */
+/** Describes the Pods that PDBs block or delay, grouped by reason. */
 function describePdbBlocks(
   evaluated: readonly ClassifiedPod[],
   { listError }: PdbState,

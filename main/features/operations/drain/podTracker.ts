@@ -6,7 +6,7 @@ import { nodeOf } from './filters.ts'
 /** Used when a node's Pods cannot be watched. */
 const pollIntervalMs = 3000
 
-/** Tracks the Pods on draining nodes with one watch per node. Polls each Pod if watching is forbidden. */
+/** Tracks the Pods on draining nodes with one watch per node. Polls if the watch is forbidden or fails. */
 export class PodTracker {
   readonly #ctx: OperationContext
   readonly #watches = new Map<string, ObjectWatch>()

@@ -7,7 +7,7 @@ import { formatAge, parseAge, parseAgo, type Resource } from '#shared/kube/index
 const maxInternedStrings = 4000
 
 /**
- * Converts server cells for storage. Ages become timestamps, so that they keep updating, and strings are
+ * Converts Table API cells for storage. Ages become timestamps, so that they keep updating, and strings are
  * interned.
  */
 export class CellReader {

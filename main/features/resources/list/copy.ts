@@ -41,7 +41,7 @@ export async function copyRows(
   }
 }
 
-/** Works in slices, because formatting 100,000 rows takes about half a second. */
+/** Yields to the event loop, because formatting 100,000 rows takes about half a second. */
 async function formatRows(
   view: View,
   { keys, format }: CopyParams,
@@ -55,7 +55,7 @@ async function formatRows(
   let chunkCount = 0
   for (const row of view.rows(0, Number.POSITIVE_INFINITY)) {
     if (slicer.shouldYield()) {
-      // Join the lines of each slice now, so that the final join only copies a few large strings.
+      // Join the lines added since the last yield, so that the final join copies only a few strings.
       if (parts.length > chunkCount) chunkCount = parts.push(parts.splice(chunkCount).join(separator))
       await slicer.pause()
       signal.throwIfAborted()
@@ -63,7 +63,7 @@ async function formatRows(
     if (selectedKeys?.has(rowKey(row)) === false) continue
     parts.push(format === 'csv' ? csvRow(columns, view.toRow(row)) : row.name)
   }
-  // Joining and encoding the reply are slow too, so each gets its own slice.
+  // Joining the text and encoding the response are slow too, so yield before each.
   if (chunkCount > 0) await slicer.pause()
   const text = parts.join(separator)
   if (chunkCount > 0) await slicer.pause()

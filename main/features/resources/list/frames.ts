@@ -14,7 +14,7 @@ import { View, type ViewOptions } from './view.ts'
 export type ViewParams = ParamsOf<Contract['tables.view']>
 export type ViewUpdate = UpdateOf<Contract['tables.view']>
 
-/** At most one notification per display frame. */
+/** At most one notification per screen refresh. */
 const notifyIntervalMs = 16
 /**
  * Used while a list is loading and the window is already full. Each page reorders the visible rows, and
@@ -34,7 +34,7 @@ interface FrameState {
   readonly start: number
 }
 
-/** Streams a view's visible window as frames. */
+/** Streams the visible rows (the window) of a table as incremental updates (frames). */
 export class ViewFrames implements StreamSource<ViewUpdate, TableFrame> {
   readonly #view: View
   readonly #clock: Clock

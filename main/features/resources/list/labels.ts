@@ -7,8 +7,8 @@ const maxKeys = 100
 const maxValuesPerKey = 60
 
 /**
- * Samples label keys and values from one page of a kind. Rows do not store labels, because they are large and
- * only autocomplete needs them.
+ * Samples label keys and values from the first page of a list. Table rows do not store labels, because they
+ * are large and only autocomplete needs them.
  * @throws AppError
  */
 export async function fetchLabelTerms(

@@ -20,7 +20,7 @@ export interface StoredRow {
   readonly namespace: string
   readonly name: string
   readonly uid: string
-  readonly version: string
+  readonly version: string // The object's resourceVersion.
   /** Milliseconds since the epoch; 0 when unknown. */
   readonly created: number
   readonly deleting: boolean
@@ -146,7 +146,7 @@ export class RowStore implements WatchStore {
     if (this.needsHealthColumn) for (const listener of this.#listeners) listener.onColumnsChange()
   }
 
-  /** Rows share equal values and drop the message, so that health adds almost no memory. */
+  /** Drops the message and shares equal Health objects between rows, to save memory. */
   #internHealth(item: ReceivedItem): Health | undefined {
     if (!item.finalPhase && !needsObjectForHealth(this.#info)) return undefined
     const fullHealth = rowHealthOf(this.#info, item, name =>

@@ -63,7 +63,6 @@ const worstFirst = { degraded: 0, unknown: 1, progressing: 2, suspended: 3, heal
 const severityOf = ({ health }: StoredRow): number | null => (health?.state ? worstFirst[health.state] : null)
 
 function createColumnComparator(key: string, sign: number): Compare {
-  // Cache the column index for each store.
   const indexCache = new Map<RowStore, { readonly columns: unknown; readonly index: number }>()
   const indexOf = (store: RowStore): number => {
     const cached = indexCache.get(store)
@@ -80,7 +79,7 @@ function createColumnComparator(key: string, sign: number): Compare {
     return row.store.columns[index]?.type === 'date' ? dateValue(cell) : cellValue(cell, isQuantity)
   }
   return (a, b) =>
-    // Rows from a store without the column sort last, like missing values.
+    // Rows from stores without the column sort last, and by name among themselves.
     indexOf(a.store) < 0 && indexOf(b.store) < 0
       ? sign * compareNatural(a.name, b.name)
       : compareValues(getValue(a), getValue(b), sign)

@@ -88,6 +88,7 @@ describe('tables.view', () => {
   })
 
   test('reports the expected total while loading', async () => {
+    // Keep the streaming list open without sending events. Returning false uses the default response.
     server.script = ({ query }, response) => {
       if (query.get('sendInitialEvents') !== 'true') return false
       response.writeHead(200).flushHeaders()
@@ -152,6 +153,7 @@ describe('tables.copy', () => {
   })
 
   test('releases the watch on abort', async () => {
+    // `afterEach` asserts that no watch is left open.
     const controller = new AbortController()
     apis.get('blue')!.session.setPhase('connecting')
     const result = tables['tables.copy']({ ...params(), format: 'names', keys: [] }, controller.signal)

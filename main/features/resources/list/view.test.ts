@@ -316,7 +316,7 @@ describe('frames', () => {
     store.setColumns(columns)
     store.commit()
     for (let index = 0; index < 50; index++) store.put(item(`p${index}`))
-    // The clock is at the start of a second, so the window is four seconds long.
+    // The clock is at the start of a second, so the rate interval is four seconds long.
     expect(frames.take()?.changesPerSecond).toBe(Math.ceil(50 / 4))
     clock.time += 6000
     for (const run of clock.pending.splice(0)) run()

@@ -159,7 +159,7 @@ export class View implements SourceListener {
     this.onColumnsChange()
   }
 
-  /** Rebuilds the ordering immediately, because it may depend on a removed column. */
+  /** Rebuilds the rows immediately, because their order may depend on a removed column. */
   onColumnsChange(): void {
     this.#columns = null
     this.#nextOrdering?.cancel()
@@ -211,7 +211,7 @@ export class View implements SourceListener {
     )
   }
 
-  /** Builds a new ordering in the background, then swaps it in. */
+  /** Filters and sorts the rows in the background, then swaps in the result. */
   #reorder(): void {
     this.#nextOrdering?.cancel()
     const next = this.#createOrdering()

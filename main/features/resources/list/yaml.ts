@@ -11,7 +11,6 @@ export interface YamlOptions {
   readonly contextName: (context: ContextId) => string
   /** Removes Secret values before an object leaves the main process. */
   readonly redact: (ref: ObjectRef, object: KubeObject) => KubeObject
-  /** Called for unexpected errors. */
   readonly onInternalError?: (error: unknown) => void
   /** Maximum length of the combined text. */
   readonly maxLength?: number

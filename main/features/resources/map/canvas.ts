@@ -27,7 +27,7 @@ export class Canvas {
     return this.#maxNodes - this.#nodes.size
   }
 
-  /** Returns false if the canvas is full. */
+  /** Returns false if the node limit is reached. */
   add(fields: NodeFields): boolean {
     if (this.#nodes.has(fields.id)) return true
     if (this.remainingCapacity <= 0) {
@@ -41,7 +41,7 @@ export class Canvas {
       descendantHealth: null,
       cause: null,
       stack: null,
-      isSubject: false,
+      isSubject: false, // True for the object that the map was opened for.
       isMatch: false,
     }
     this.#nodes.set(fields.id, { ...defaults, ...fields })

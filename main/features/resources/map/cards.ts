@@ -1,6 +1,4 @@
-/**
- * Nodes and edges to draw. A workload is drawn as a card, into which its related objects can be collapsed.
- */
+/** Nodes and edges to draw. Each workload is a card into which its related objects can be collapsed. */
 import type { MapEdge, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
 import type { HealthState } from '#shared/kinds/index.ts'
 import { idOfObject, worstOf } from './causes.ts'
@@ -12,6 +10,7 @@ export type MapGraph = Pick<MapGroup, 'nodes' | 'edges'>
 interface FoldOptions {
   readonly workloads: ReadonlySet<string>
   readonly expanded: ReadonlySet<string>
+  /** Nodes with outdated failures, such as a failed Pod that has been replaced. */
   readonly superseded: ReadonlySet<string>
 }
 
@@ -127,7 +126,7 @@ function withCard(
       .flatMap(({ object }) => object ?? []),
     hiddenCount: sumCounts(hidden),
   }
-  // Folding must not hide that a part is pending or could not be read.
+  // Collapsing must not hide that a part is pending or could not be read.
   let descendantHealth: HealthState | null = node.descendantHealth
   for (const { id, health } of hidden)
     if (isProblem(health.state) && !superseded.has(id))

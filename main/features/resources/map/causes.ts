@@ -45,7 +45,7 @@ interface CauseFields {
   readonly detail?: string | undefined
   readonly since?: number | undefined
   readonly state?: Cause['state']
-  /** Causes with the same code and key are one problem. Defaults to the responsible object. */
+  /** Causes with the same code and key are one problem. Defaults to the ID of the object at fault. */
   readonly key?: string
 }
 

@@ -40,10 +40,7 @@ export function explainCreateFailure(
   )
 }
 
-/**
- * Timeout and validation errors do not name the responsible webhook or policy, so simulate admission to find
- * it.
- */
+/** Simulates admission to find the webhook or policy behind a timeout or validation error. */
 function explainByTrace(
   owner: GraphResource,
   { message, since }: Symptom,

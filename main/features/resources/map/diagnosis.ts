@@ -61,10 +61,10 @@ export class Diagnosis implements RuleContext {
 
   /** Returns the cause of the object's own symptoms. Null if it is healthy or still within a grace period. */
   readonly explain = (resource: GraphResource): Explanation | null => {
-    if (!this.reader.graph.suspects.has(resource)) return null
+    if (!this.reader.graph.suspects.has(resource)) return null // Known to have no problem.
     const cached = this.#explanations.get(resource)
     if (cached !== undefined) return cached
-    // Ends the recursion in a cycle of owners.
+    // Cache null first, so that an ownership cycle cannot recurse forever.
     this.#explanations.set(resource, null)
     const result = this.isSuperseded(resource) ? null : this.#diagnose(resource)
     this.#explanations.set(resource, result)
@@ -149,7 +149,7 @@ export class Diagnosis implements RuleContext {
     return explainCreateFailure(resource, { ...warning, since: warning.firstSeen ?? warning.since }, this)
   }
 
-  /** The worst cause among the objects that this one owns, manages or protects. */
+  /** The worst cause among the objects that this one owns or manages, or that a PDB selects. */
   #explainChildren(resource: GraphResource, children: readonly GraphResource[]): Explanation | null {
     const managed = resource.links
       .filter(({ relation }) => relation === 'manages' || resource.kind.key === 'policy/PodDisruptionBudget')

@@ -96,7 +96,7 @@ export class Drawing {
   /** Draws the targets of a drawn object's links. */
   addLinks(resource: GraphResource): void {
     this.#drawLinks({ id: this.#nodeIds.get(resource) ?? '', resources: [resource], inherited: noIds })
-    this.addRoots([])
+    this.addRoots([]) // Drains the queue.
   }
 
   /** Draws a failed Helm release, which has no Kubernetes object of its own. */
@@ -142,7 +142,7 @@ export class Drawing {
     return id
   }
 
-  /** @param inherited null to skip the objects' descendants */
+  /** @param ancestorRefs null to skip the objects' descendants */
   #addObjects(
     parent: string | undefined,
     resources: readonly GraphResource[],

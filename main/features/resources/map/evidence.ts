@@ -20,7 +20,7 @@ const loadingReport: FailureReport = { failures: [], complete: false, unreadable
 /** Limits concurrent traces, because each one opens watches on admission objects. */
 const maxTraces = 20
 
-/** Holds the latest failure reports and traces. Call `releaseUnused` after each computation. */
+/** Holds the latest failure reports and traces. Call `releaseUnused` after each diagnosis. */
 export class LiveEvidence {
   readonly #openTrace: (request: StalledRequest) => StreamSource<never, StalledTrace>
   readonly #reportOpeners: (() => StreamSource<never, FailureReport>)[]
@@ -40,7 +40,7 @@ export class LiveEvidence {
     return state !== undefined
   }
 
-  /** Reads the latest value of each stream. Call before a computation. */
+  /** Reads the latest value of each stream. Call before each diagnosis. */
   update(): void {
     for (const subscription of [...this.#reports, ...this.#traces.values()])
       subscription.value = subscription.state.take() ?? subscription.value

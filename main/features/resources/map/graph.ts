@@ -31,7 +31,7 @@ export class ResourceGraph {
   readonly #byTarget = new SummaryIndex()
   readonly #byPodLabel = new SummaryIndex()
   readonly #events = new SummaryIndex()
-  /** Objects removed from `suspects`, indexed by the ID of each object that they reference. */
+  /** Objects marked as healthy, indexed by the ID of each object that they reference. */
   readonly #clearedByTarget = new SummaryIndex()
   readonly #targetIds = new Map<GraphResource, readonly string[]>()
   /** Objects that need to be diagnosed, because they are unhealthy or their references may be broken. */
@@ -59,10 +59,7 @@ export class ResourceGraph {
     this.onChange(resource?.id ?? id)
   }
 
-  /**
-   * Removes a healthy object from `suspects` until it changes, or one of these targets is deleted or
-   * relabeled.
-   */
+  /** Skips diagnosis of an object until it changes, or one of these targets is deleted or relabeled. */
   clearSuspect(resource: GraphResource, targetIds: readonly string[]): void {
     this.suspects.delete(resource)
     this.#targetIds.set(resource, targetIds)

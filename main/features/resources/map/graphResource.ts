@@ -70,7 +70,7 @@ export interface GraphResource {
   readonly links: readonly Link[]
   readonly application: Application | null
   readonly health: Health
-  readonly symptom: Symptom | null
+  readonly symptom: Symptom | null // A sign of failure, used to find the root cause.
   /** A Pod or Job that has ended, and so cannot back a Service. */
   readonly isFinished: boolean
   /** A revision, host name or size to show beside the name. */

@@ -12,7 +12,7 @@ export interface Group extends GroupName {
   readonly members: Map<string, GraphResource>
 }
 
-/** The group of an application, or of the objects in a namespace that have none. */
+/** Identifies an application's group on the resource map or, for null, a namespace's ungrouped objects. */
 export function createGroupName(application: Application | null, namespace: string): GroupName {
   return application === null
     ? { id: `ungrouped|${namespace}`, title: namespace || 'Cluster resources', application, namespace }

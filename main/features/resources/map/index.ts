@@ -1,5 +1,5 @@
 /**
- * Dependencies of the resource map and the problem list. Watched objects are indexed by their relationships
+ * Handlers for the resource map and the problem list. Watched objects are indexed by their relationships
  * (`graph.ts`), `diagnosis.ts` finds the root causes of failures, and `drawing.ts` produces the nodes and
  * edges to display.
  */
@@ -16,7 +16,7 @@ import { type MapContent, ScopeMap } from './scopeMap.ts'
 
 interface GraphDependencies extends ViewDependencies {
   readonly evidence: EvidenceSources
-  /** The time of a snapshot in milliseconds since the epoch. Null for a cluster. */
+  /** The time of a snapshot in milliseconds since the epoch. Null for a live cluster. */
   readonly takenAt: (context: ContextId) => number | null
 }
 

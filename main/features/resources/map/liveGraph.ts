@@ -11,7 +11,7 @@ export interface LiveGraphOptions extends LiveViewOptions {
   readonly now: () => number
 }
 
-/** Computes a value from the graph. Must yield whenever the slicer's time slice runs out. */
+/** Computes a value from the graph. Must use `slicer` to yield to the event loop regularly. */
 export type GraphQuery<Value> = (reader: ClusterReader, now: number, slicer: Slicer) => Promise<Value>
 
 const loadingIntervalMs = 20
@@ -56,7 +56,7 @@ export class LiveGraph<Value extends Partial<Coverage>> {
     setImmediate(() => void this.#run())
   }
 
-  /** Call when the options change. The renderer drops older values, so the next one is sent even if it is equal. */
+  /** Call when the options change. Always resends the value, because the renderer discards its copy. */
   update(): void {
     this.#generation++
     this.#lastSentJson = ''

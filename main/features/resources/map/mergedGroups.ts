@@ -1,4 +1,4 @@
-/** Combines groups that are one application, and gives each result a unique title. */
+/** Combines groups that belong to the same application, and gives each result a unique title. */
 import { applicationGroupId } from '#shared/kinds/index.ts'
 import { createGroupName, type Group } from './groupNames.ts'
 

@@ -13,7 +13,7 @@ export function extractNetworkSpec(kind: KindName, object: KubeObject): unknown 
   const { hostNetwork, type, selector, ports, ingressClassName } = fieldsOf(object.spec)
   if (kind.kind === 'Pod') {
     const containers = [...listAt(object.spec, 'containers'), ...listAt(object.spec, 'initContainers')]
-    // Store a flag instead of the IP address, so that replicas have equal fields.
+    // Keep only whether the Pod IP is private, so that all replicas produce the same result.
     const isPrivate = overlaps(parseBlock(textAt(object, 'status', 'podIP')) ?? [], privateAddresses)
     return {
       hostNetwork,

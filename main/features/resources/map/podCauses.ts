@@ -1,4 +1,4 @@
-/** Explains why a Pod is not running or not ready. */
+/** Explains why a Pod is not running or ready. A symptom's `subject` is a container, image or reason. */
 import { kinds } from '#shared/kinds/index.ts'
 import { createExplanation, type Explanation, explainMissing, minuteMs, type RuleContext } from './causes.ts'
 import { type GraphResource, linkByName, pvcKind } from './graphResource.ts'
@@ -132,9 +132,7 @@ function explainCrash(
   return createExplanation('crash', workload, { title, detail: `${advice}\n${message}`.trim(), since })
 }
 
-/**
- * Finds a missing ConfigMap, Secret or key. Parses the kubelet's message, since Secrets may be unreadable.
- */
+/** Finds a missing ConfigMap, Secret or key from the kubelet's message, since Secrets may be unreadable. */
 function explainMissingConfig(
   pod: GraphResource,
   { message, since }: Symptom,

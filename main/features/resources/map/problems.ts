@@ -27,7 +27,7 @@ interface ProblemOptions {
 const maxProblems = 100
 const maxAffected = 8
 const maxEvidence = 10
-/** In larger clusters, workloads are checked only while a view shows the result. */
+/** Above this Pod count, workloads are checked only while a view shows the result. */
 const maxBackgroundPods = 5000
 const pausedNotice: Coverage['unreadable'] = [
   {

@@ -63,7 +63,7 @@ export class ClusterReader {
     this.#onChange = options.onChange
   }
 
-  /** The targets of a link. For a Pod selector, these are the selected Pods and workloads. */
+  /** The objects that a link refers to. For a Pod selector, these are the selected Pods and workloads. */
   find(link: Link): LookupResult {
     const { kind, namespace, name, selector } = link
     const filter = (): Filter =>
@@ -183,7 +183,7 @@ export class ClusterReader {
     return this.loader.isComplete && [...this.#usedScans].every(scan => scan.isComplete)
   }
 
-  /** Ends the watches and scans that the last computation did not use. */
+  /** Stops the watches and scans unused since the last call, and reports what could not be loaded. */
   releaseUnused(): Coverage {
     const complete = this.evidence.releaseUnused() && this.isComplete
     const { unreadable, staleSince } = this.loader.releaseUnused()

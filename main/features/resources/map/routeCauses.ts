@@ -1,4 +1,4 @@
-/** Finds Ingresses and Gateway API routes whose backend is cut off by network policies. */
+/** Finds Ingresses and Gateway API routes whose backend is blocked by network policies. */
 import { isBuiltInGroup, kinds, mapSelector } from '#shared/kinds/index.ts'
 import {
   apiVersionOf,

@@ -144,14 +144,14 @@ export class KindScan {
       const { items, remaining, continue: token } = page
       const owners = items.flatMap(item => listAt(item, 'metadata', 'ownerReferences'))
       for (const owner of owners) ownerUids.add(textAt(owner, 'uid'))
-      // Later rounds read one page, to stay within the request budget.
+      // After the first pass, read only one page, to stay within the rate limit.
       if (this.#purpose === 'owners' && token !== '' && !this.isComplete)
         return await this.#read(info, token, ownerUids)
       this.#samples.set(resourceKey(info), { count: items.length + (remaining ?? 0), ownerUids, error: null })
     } catch (error) {
       if (isCancelled(error)) return
       if (!isAppError(error)) throw error
-      // Keep an earlier successful sample, so that a transient error does not stop this kind's watch.
+      // Keep an earlier successful result, so that a transient error does not stop this kind's watch.
       if (this.sampleOf(info)?.error !== null)
         this.#samples.set(resourceKey(info), { count: 0, ownerUids: new Set(), error: error.body })
     }

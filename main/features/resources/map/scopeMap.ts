@@ -1,4 +1,4 @@
-/** The map of a namespace or cluster: a summary of each group, and a drawing of the expanded ones. */
+/** The map of a namespace or cluster: a summary of each group, and a diagram of each expanded group. */
 
 import type { Slicer } from '#main/cluster/watch/index.ts'
 import type { Coverage, MapGroup, MapOptions, ResourceMap } from '#shared/ipc/index.ts'
@@ -155,7 +155,7 @@ export class ScopeMap {
   }
 }
 
-/** Returns all groups if `id` is empty, otherwise only the group or component with this ID. */
+/** Returns all groups if `id` is empty, otherwise only the group or subgroup with this ID. */
 function selectGroups({ sorted }: Grouping, id: string): Iterable<readonly [Group, readonly Group[]]> {
   if (id === '') return sorted
   for (const [group, parts] of sorted) if (group.id === id) return [[group, parts]]
@@ -166,7 +166,7 @@ function selectGroups({ sorted }: Grouping, id: string): Iterable<readonly [Grou
   return []
 }
 
-/** Finds the worst problem in each group. Adds unhealthy objects and their owners to `prominent`. */
+/** Finds the worst problem in each group. Adds unhealthy objects and their owners to `keepVisible`. */
 async function findProblems(
   grouping: Grouping,
   diagnosis: Diagnosis,
@@ -195,7 +195,7 @@ function markWithOwners(resource: GraphResource, graph: ResourceGraph, marked: S
     marked.add(next)
 }
 
-/** Applies the filters. Also adds the objects that match the search to `prominent`. */
+/** Applies the filters. Also adds the objects that match the search to `keepVisible`. */
 function isSelected(
   { group, parts, problem }: GroupEntry,
   options: MapOptions,

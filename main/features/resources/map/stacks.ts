@@ -1,4 +1,4 @@
-/** Where siblings are drawn: at the top level, next to the focused object, or below another node. */
+/** Where siblings are drawn: at the top level, next to the focused object (the subject), or below a node. */
 import type { MapNode } from '#shared/ipc/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -92,7 +92,7 @@ function isShared(resource: GraphResource, graph: ResourceGraph): boolean {
   return false
 }
 
-/** Replicas and configuration are stacked early. Other objects are stacked only when there are many. */
+/** Replicas, volumes and configuration are stacked in small numbers, other objects only in large ones. */
 function getMinStackSize(first: GraphResource | undefined, position: Position): number {
   if (first === undefined || position === 'beside subject') return 9
   const { kind, links } = first
@@ -106,7 +106,7 @@ function getMinStackSize(first: GraphResource | undefined, position: Position): 
     : 9
 }
 
-/** The first `limit` objects. Pods are sorted by name, and the revisions of a workload newest first. */
+/** The first `limit` objects. ReplicaSets and Jobs are sorted newest first, other kinds by name. */
 export function sortForDisplay(resources: readonly GraphResource[], limit: number): readonly GraphResource[] {
   const isRevision = /^(ReplicaSet|Job)$/.test(resources[0]?.kind.kind ?? '')
   return resources

@@ -22,7 +22,7 @@ export interface Symptom {
   readonly subject: string
   /** The message from Kubernetes. */
   readonly message: string
-  readonly since: number
+  readonly since: number // Epoch milliseconds.
   /** For an event, `since` is its latest occurrence, and this is its first. */
   readonly firstSeen?: number
   readonly exitCode?: number

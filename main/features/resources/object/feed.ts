@@ -12,7 +12,7 @@ import { createSingleObjectStore } from './singleStore.ts'
 /** Used when the object cannot be watched. */
 const pollIntervalMs = 10_000
 const pollsPerWatchAttempt = 6
-/** How often to check whether the context has opened. */
+/** How often to check whether the kubeconfig context has been opened. */
 const contextPollMs = 500
 const retryBackoff = { initial: 500, factor: 2, maximum: 30_000, jitter: 0.3 }
 
@@ -26,7 +26,7 @@ export interface FeedOptions {
 }
 
 /**
- * Keeps one object up to date with a GET followed by a watch, and records each version. Active only while it
+ * Keeps one object up to date with a GET followed by a watch, and records each revision. Active only while it
  * has subscribers, but keeps its history in between.
  */
 export class ObjectFeed {
@@ -57,7 +57,7 @@ export class ObjectFeed {
     return this.#listeners.size
   }
 
-  /** The size of all recorded versions, as JSON string length. */
+  /** The size of all recorded revisions, as JSON string length. */
   get bytes(): number {
     return this.#history.bytes
   }
@@ -257,7 +257,7 @@ export class ObjectFeed {
     this.#notify()
   }
 
-  /** Rollout history changes only with the template, so it is reloaded only when the generation changes. */
+  /** Reloads the rollout history if the UID, generation or observedGeneration has changed. */
   #loadRolloutRevisions(object: KubeObject, api: ApiClient): void {
     const signal = this.#controller?.signal
     // A Deployment's new ReplicaSet exists only after the controller has observed the generation.

@@ -8,7 +8,7 @@ import { FeedStore } from './store.ts'
 
 export type ObjectsOptions = Omit<FeedOptions, 'random'> & Partial<FeedOptions>
 
-/** Creates the `objects.*` handlers. `close` clears all cached objects and revisions. */
+/** Creates the `objects.*` handlers. A feed is one object's shared watch and revisions. `close` drops all. */
 export function createObjectService(options: ObjectsOptions) {
   const store = new FeedStore({ random: Math.random, ...options })
   return {

@@ -60,8 +60,8 @@ export class ObservedRevisions {
   }
 
   /**
-   * Returns how many recent generations had the same content, or 0 if the generation is unchanged. One repeat
-   * is usually an undo, while more suggest flapping.
+   * Records a new generation and returns how many recent ones had the same content, or 0 if it is not new.
+   * One repeat is usually an undo, while more suggest flapping.
    */
   #recordGeneration(
     { metadata, status: _status, ...content }: KubeObject,

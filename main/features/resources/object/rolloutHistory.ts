@@ -49,7 +49,7 @@ function getRevisionNumber(item: KubeObject): number {
 function toRolloutRevision(owner: KubeObject, item: KubeObject, revision: number): RolloutRevision {
   return {
     revision: {
-      id: `kept:${item.metadata.uid ?? item.metadata.name}`,
+      id: `kept:${item.metadata.uid ?? item.metadata.name}`, // The prefix marks a stored revision.
       origin: 'stored',
       part: 'template',
       label: `${item.kind} ${item.metadata.name}, revision ${revision}`,

@@ -2,7 +2,7 @@ import type { Timer } from '#shared/async/index.ts'
 import { type ContextId, type ObjectRef, refKey } from '#shared/kube/index.ts'
 import { type FeedOptions, ObjectFeed } from './feed.ts'
 
-/** How long a feed and its history are cached after the last listener leaves. */
+/** How long a feed (one object's live state and history) is cached after its last listener unsubscribes. */
 const idleTtlMs = 10 * 60_000
 /** Limits on the number and total size of idle feeds. */
 const maxIdleFeeds = 50

@@ -28,7 +28,7 @@ let folder: string
 let server: TestServer
 let session: OpenedSession
 let terminals: Terminals
-/** Handles the real write, but not its dry run. */
+/** Handles the request that creates the Pod. Not called for the dry run. */
 let onWrite: (respond: (uid: string) => void, disconnect: () => void) => void
 /** Whether GET and DELETE requests find the Pod. */
 let podExists: boolean

@@ -15,7 +15,7 @@ export interface LocalPaths {
 export interface LocalTarget {
   readonly file: string
   readonly folder: string
-  readonly getGuardReason: (file: string) => string
+  readonly getGuardReason: (file: string) => string // Why the file must not be written, or '' if it may be.
   readonly containsGuardedPath: (folder: string) => boolean
 }
 

@@ -14,7 +14,7 @@ export interface Container {
 export interface CommandResult {
   readonly code: number
   readonly output: Buffer
-  /** Standard error. Only the end is kept if it is long. */
+  /** Only the end is kept if it is long. */
   readonly errors: string
   /** Whether the output exceeded `maxBytes`, which closes the connection. */
   readonly isTruncated: boolean
@@ -27,7 +27,7 @@ export interface RunOptions {
 }
 
 /**
- * Aborting the signal closes the connection.
+ * Starts a command in a container. Aborting the signal closes the connection.
  * @throws AppError
  */
 export function startCommand(

@@ -191,7 +191,7 @@ function decodeUtf8(bytes: Buffer): { readonly text: string; readonly isValid: b
   }
 }
 
-/** Parses the records of a PAX header, or returns null if it is malformed. Source: POSIX.1-2017, pax. */
+/** Parses `<length> <key>=<value>\n` records, or returns null if malformed. Source: POSIX.1-2017, pax. */
 export function readPax(bytes: Buffer): ReadonlyMap<string, Buffer> | null {
   const records = new Map<string, Buffer>()
   for (let offset = 0; offset < bytes.length; ) {

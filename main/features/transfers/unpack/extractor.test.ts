@@ -29,7 +29,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 interface EntrySpec {
   readonly path: string
-  /** The tar typeflag: 0 file, 1 hard link, 2 symlink, 3 and 4 devices, 5 folder, 6 pipe. */
+  /** The tar typeflag. Defaults to a regular file. */
   readonly type?: string
   readonly target?: string
   readonly content?: string | Buffer
@@ -67,6 +67,7 @@ function extendedHeader(type: string, content: Buffer): Buffer {
 
 function pax(key: string, value: string): Buffer {
   const rest = ` ${key}=${value}\n`
+  // A PAX record's length includes the digits of the length itself.
   const length = [2, 3, 4]
     .map(digits => rest.length + digits)
     .find((sum, index) => String(sum).length === index + 2)
@@ -75,6 +76,7 @@ function pax(key: string, value: string): Buffer {
 
 const linuxRules: FileSystemRules = { isWindows: false, isCaseInsensitive: false, umask: 0o022 }
 
+/** Extracts an archive whose root folder is `c`. Returns the reason for each skipped path. */
 async function unpack(
   entries: readonly EntrySpec[],
   rules: FileSystemRules = linuxRules,
@@ -309,6 +311,7 @@ describe('unsafe entries', () => {
       [...skipped.keys()].includes('c/last') || entries.some(({ path: name }) => name === 'c')
     if (!hasNameConflict)
       expect(readFileSync(path.join(destination, 'last'), 'utf8')).toMatch(/^(valid content|x)$/)
+    // The oversized entry c/big must not leave a partial file.
     for (const name of skipped.keys())
       if (name.startsWith('c/b')) expect(existsSync(path.join(destination, name.slice(2)))).toBe(false)
   })

@@ -20,7 +20,7 @@ export interface ExtractorOptions {
 /** Limits the folders and links tracked in memory. */
 const maxTrackedEntries = 500_000
 
-/** Extracts tar entries in order, skipping and reporting invalid ones. */
+/** Extracts tar entries in order. Its private methods return the reason for skipping an entry, or ''. */
 export class Extractor {
   readonly #options: ExtractorOptions
   /** Created folders, with the mode and time that `finish` applies. */
@@ -92,7 +92,6 @@ export class Extractor {
     return failure
   }
 
-  /** Returns the reason if the entry was skipped, otherwise an empty string. */
   async #create(entry: TarEntry, parts: readonly string[]): Promise<string> {
     if (entry.type === 'other') return 'Devices, pipes and other special files are not copied.'
     if (entry.type === 'folder') return await this.#makeFolder(parts, entry)

@@ -3,7 +3,7 @@ import type { FileSystemRules } from './rules.ts'
 /** Path segments relative to the root (empty for the root itself), or the reason the path is invalid. */
 export type EntryPath = { readonly parts: readonly string[] } | { readonly error: string }
 
-/** PATH_MAX and NAME_MAX from Linux's limits.h. Other systems allow little more. */
+/** PATH_MAX and NAME_MAX from Linux's limits.h. Limits on other systems are at most slightly higher. */
 const maxPathBytes = 4096
 const maxNameBytes = 255
 

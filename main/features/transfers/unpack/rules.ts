@@ -3,7 +3,7 @@ import path from 'node:path'
 
 export interface FileSystemRules {
   readonly isWindows: boolean
-  /** Such file systems may also ignore Unicode normalization. */
+  /** Case-insensitive file systems may also ignore Unicode normalization. */
   readonly isCaseInsensitive: boolean
   readonly umask: number
 }

@@ -6,7 +6,7 @@ export interface PrometheusEndpoint {
   readonly name: string
   readonly port: number
   readonly scheme: 'http' | 'https'
-  /** Segments before `api/v1`. */
+  /** URL path segments before `api/v1`. */
   readonly prefix: readonly string[]
   readonly product: string
 }

@@ -53,7 +53,7 @@ export function toDraft(draft: OpenDraft, isSending: boolean): Draft {
     ...toDraftSummary(draft),
     text,
     version,
-    originalText: metadata.opened === text ? null : metadata.opened,
+    originalText: metadata.opened === text ? null : metadata.opened, // `opened` stores the initial text.
     liveState,
     isSending,
     choices: metadata.choices ?? null,

@@ -28,6 +28,7 @@ const createDrafts = () => new Drafts(deps, folder)
 const openDraft = async (drafts: Drafts, text: string) =>
   (await drafts.open({ context: 'c', ref: null, text }, signal)).id
 const idsOf = (drafts: Drafts) => drafts.summaries.get().map(({ id }) => id)
+/** Each file name starts with the draft's 36-character UUID. */
 const idsOnDisk = () => new Set(readdirSync(folder).map(name => name.slice(0, 36)))
 
 it('clears drafts from memory and disk, except those being applied', async () => {
@@ -51,7 +52,7 @@ it('clears drafts from memory and disk, except those being applied', async () =>
   const nextSession = createDrafts()
   await nextSession.ready
   expect(idsOf(nextSession)).toEqual([sentId])
-  // It can be cleared once its run has ended.
+  // A sent draft can be cleared once it is no longer being applied.
   drafts.markOutcomeUnknown(sentId)
   await drafts.clear()
   expect(readdirSync(folder)).toEqual([])

@@ -54,7 +54,7 @@ export class Drafts {
     return opening
   }
 
-  /** @throws AppError `gone` */
+  /** @throws AppError `gone` if the draft does not exist */
   find(id: string): OpenDraft {
     const draft = this.#drafts.get(id)
     if (draft !== undefined) return draft
@@ -139,14 +139,14 @@ export class Drafts {
     this.#notify(id)
   }
 
-  /** Persisted before sending, so that a crash during the write can be detected. */
+  /** Call before sending the requests, so that a crash during the apply can be detected. */
   async markSent(id: string, pending: readonly PendingRequest[]): Promise<void> {
     this.#sendingIds.add(id)
     // A disk error must not prevent applying the draft.
     await this.updateMetadata(id, { state: 'sent', pending }).catch(() => null)
   }
 
-  /** Subscribes to the draft and its live object. */
+  /** Subscribes to the draft and its live object. `take()` returns the current draft. */
   observe(id: string, listener: () => void): { take(): Draft; close(): void } {
     const draft = this.find(id)
     const listeners = this.#listeners.get(id) ?? new Set()
@@ -258,7 +258,7 @@ export class Drafts {
   #isSensitive({ text, metadata: { ref, base, opened } }: OpenDraft): boolean {
     if (ref !== null && this.#deps.isSecret(ref)) return true
     if (base === null) return findSecretHints(`${opened}\n${text}`).length > 0
-    // The original object may mention Secrets harmlessly, but edits could add a real one.
+    // The original text (`opened`) may mention Secrets harmlessly, but edits could add a real one.
     const [originalHints, hints] = [findSecretHints(opened), findSecretHints(text)]
     const isSameObject = text.includes(`\nkind: ${base.kind}\n`) && hints.length <= originalHints.length
     return hints.some(line => !isSameObject || !originalHints.includes(line))

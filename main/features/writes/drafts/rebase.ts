@@ -70,7 +70,7 @@ export async function rebase(
 const changeVerbs = { added: 'added', removed: 'removed', changed: 'changed', moved: 'reordered' } as const
 
 /**
- * Makes the merged object the draft's new base.
+ * Makes the live object that `rebase` merged the draft's new base.
  * @throws AppError if a newer rebase has replaced it
  */
 export async function commitRebase(
@@ -82,7 +82,7 @@ export async function commitRebase(
   if (pendingBase === null || pendingBase.metadata.resourceVersion !== resourceVersion)
     throw appError('conflict', 'The object changed again during the merge. Retry.')
   draft.pendingBase = null
-  // Unresolved fields keep their old base so that they conflict again. The result matches no server version,
+  // Undecided fields keep their old base so that they conflict again. The result matches no server version,
   // so drop resourceVersion.
   const base = undecided.reduce<unknown>(
     (object, path) =>

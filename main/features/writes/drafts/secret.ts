@@ -1,7 +1,7 @@
 /**
- * Returns the lines that suggest the text contains a Secret. YAML can spell a kind in many ways, so this
- * matches the word anywhere outside prose, even with escapes or line continuations. False positives only keep
- * a draft off disk.
+ * Returns the lines that suggest the text contains a Secret. Matches `Secret`, `SecretList` or `stringData`
+ * anywhere except in a sentence, even if written with YAML escapes or line continuations. A false positive
+ * only prevents the draft from being saved to disk.
  */
 export function findSecretHints(text: string): readonly string[] {
   const unescaped = unescapeYaml(text)

@@ -7,18 +7,16 @@ import type { FileEncoding } from '#shared/manifest/encoding.ts'
 import type { FieldDigest } from '../runs/outcome.ts'
 import type { PlannedRequest } from '../types.ts'
 
-/**
- * The data needed to determine the outcome of an in-flight request after a crash. `marks` contains digests of
- * the fields that the request changes.
- */
+/** The data needed to determine the outcome of an in-flight request after a crash. */
 export interface PendingRequest {
   readonly request: Pick<PlannedRequest, 'ref' | 'kind' | 'title' | 'method' | 'path' | 'query' | 'dryRun'>
   /** The object's identity and managedFields before the write. */
   readonly before: KubeObject | null
+  /** Digests of the fields that the request changes. */
   readonly marks?: readonly FieldDigest[]
 }
 
-/** The stored part of a draft other than its current text. `opened` is the text before any edits. */
+/** The stored part of a draft other than its current text. The field names are the file format. */
 export interface DraftMetadata {
   readonly id: string
   readonly context: string
@@ -27,6 +25,7 @@ export interface DraftMetadata {
   readonly title: string
   readonly state: 'open' | 'sent'
   readonly outcome?: string
+  /** The text before any edits. */
   readonly opened: string
   readonly choices?: DraftChoices | undefined
   /** Set if the draft was opened from a single file. */
@@ -69,7 +68,7 @@ export class DraftStorage {
   }
 
   /**
-   * Also deletes partial and temporary files.
+   * Deletes all drafts except those to keep, including their partial and temporary files.
    * @throws on file system errors
    */
   async removeAll(shouldKeep: (id: string) => boolean): Promise<void> {

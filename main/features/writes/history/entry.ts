@@ -20,6 +20,7 @@ type Result =
 
 const maxFields = 200
 
+/** In the stored format, `before` holds all undo data, and `noUndo` is the reason why undo is unavailable. */
 export function createHistoryEntry(
   { step, request }: PlannedStep,
   result: Result,

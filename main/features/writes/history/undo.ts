@@ -149,7 +149,7 @@ async function buildUndoRequest(
   signal: AbortSignal,
 ): Promise<UndoRequest> {
   const { ref, path, before } = entry
-  const { object, after, uid } = before
+  const { object, after, uid } = before // The object before and after the write.
   if (entry.method === 'DELETE' && object !== null) return buildRecreateRequest(ref, object)
   const live = await readLive(api, { ref, path }, signal)
   if (live === null || after === null || live.metadata.uid !== uid) {

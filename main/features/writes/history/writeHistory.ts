@@ -21,7 +21,7 @@ export interface UndoData {
 
 export interface StoredEntry extends WriteHistoryEntry {
   readonly before?: UndoData
-  /** If set, `before` is kept only in memory, so that Secret values never reach the disk. */
+  /** If set, the undo data in `before` is kept only in memory, to keep Secret values off the disk. */
   readonly isSecret?: boolean
 }
 
@@ -97,7 +97,7 @@ export class WriteHistory {
     throw appError('gone', 'This entry is no longer in the change history.')
   }
 
-  /** The current file. The rotated one has the suffix `.1`. */
+  /** The current history file, under its released name. The rotated one has the suffix `.1`. */
   get file(): string {
     return join(this.#folder, 'journal.jsonl')
   }

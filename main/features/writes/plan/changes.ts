@@ -17,7 +17,7 @@ import { valueAt } from './fields.ts'
 export interface AttributionOptions {
   /** The requested object, or null if the request specifies no fields. */
   readonly intent: unknown
-  /** Whether `intent` is the full object. If so, the fields that it omits are being removed. */
+  /** Whether `desired` is the full object. If so, the fields that it omits are being removed. */
   readonly isFullObject: boolean
   readonly droppedFields: readonly string[]
   readonly manager: string
@@ -53,7 +53,7 @@ function pickIdentity({ apiVersion, kind, metadata: { name, namespace } }: KubeO
   return { apiVersion, kind, metadata: { name, ...(namespace === undefined ? {} : { namespace }) } }
 }
 
-/** Splits an added subtree so that requested and server-added parts are attributed separately. */
+/** Splits an added subtree, up to depth 12, to attribute requested and server-added parts separately. */
 function splitAddition(change: Change, options: AttributionOptions): readonly Change[] {
   if (change.kind !== 'added' || change.path.length > 12) return [change]
   const requested = valueAt(options.intent, change.path)

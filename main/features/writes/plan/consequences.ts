@@ -5,7 +5,7 @@ export type Effect = Pick<Consequence, 'severity' | 'text'>
 
 const maxRefs = 20
 
-/** Collects the effects of all steps that will be sent, listing each text once with the objects it concerns. */
+/** Merges step effects with the same text into one `Consequence` that lists the affected objects. */
 export function groupEffects(
   steps: readonly PlannedStep[],
   effectsOf: (step: PlannedStep) => readonly Effect[],

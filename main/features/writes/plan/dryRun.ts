@@ -6,7 +6,7 @@ import type { PlannedRequest, WritesDependencies } from '../types.ts'
 import { parseRequestPath } from './request.ts'
 
 export interface DryRunResult {
-  /** Null if the response is not an object. */
+  /** Null for a deletion, or if the response is not a Kubernetes object. */
   readonly result: KubeObject | null
   readonly warnings: readonly string[]
 }

@@ -2,7 +2,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 import { jsonPatchType } from './request.ts'
 
-/** Turns a request into a patch of `managedFields` alone. `reassign` runs again on the latest object before sending. */
+/** Builds a patch that changes only `managedFields`. `reassign` reruns on the latest object when sending. */
 export function buildOwnershipPatch(
   request: PlannedRequest,
   live: KubeObject,

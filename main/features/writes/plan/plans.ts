@@ -42,7 +42,7 @@ const dryRunConcurrency = 8
 const maxTraces = 20
 const planTtlMs = 60 * 60_000
 const maxPlans = 20
-/** Total JSON length of the objects included in a plan. Later steps omit theirs. */
+/** Limits the total JSON length of the objects in a plan with more than 50 steps. */
 const maxPreviewLength = 8_000_000
 
 /** Creates plans and caches each until it is used or expires. */

@@ -40,9 +40,7 @@ export interface StepContext {
   readonly getSchema: SchemaLookup
   readonly worker: ManifestWorker
   readonly signal: AbortSignal
-  /**
-   * Limits the admission traces per plan, because each one reads and evaluates the admission configuration.
-   */
+  /** Limits the admission traces per plan, because each one evaluates the admission configuration. */
   readonly traces: { remaining: number }
 }
 
@@ -157,7 +155,6 @@ function toPreviewRequest(request: PlannedRequest, live: KubeObject | null): Pla
   return { ...request, ...(body === undefined ? {} : { body }), ...request.preview?.(live) }
 }
 
-/** Forces ownership of the given fields. */
 function withForce(request: PlannedRequest, forcedFields: readonly string[]): PlannedRequest {
   return { ...request, forcedFields, query: { ...request.query, force: true } }
 }
@@ -377,10 +374,7 @@ function formatPathWithQuery({ path, query = {} }: PlannedRequest): string {
   return text === '' ? path : `${path}?${text}`
 }
 
-/**
- * The position of the field that an error names, or of the document. Undefined for API errors without a
- * field.
- */
+/** The position of the error's field, or of the document. Undefined for API errors without a field. */
 async function locateError(
   { position, locate, problem: localProblem }: PlannedRequest,
   problem: AppErrorBody | undefined,

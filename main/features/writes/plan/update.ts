@@ -26,7 +26,7 @@ export function buildUpdate(
 const maxListedFields = 5
 
 /**
- * The error for changes that the user has not reviewed.
+ * Returns the error for an object that another client changed after the user reviewed the plan.
  * @param paths empty if the object was deleted or replaced
  */
 export function concurrentChangeError(paths: readonly FieldPath[]): AppError {

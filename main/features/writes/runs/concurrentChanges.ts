@@ -10,7 +10,7 @@ import { concurrentChangeError } from '../plan/update.ts'
 /**
  * Throws if another client has changed a field since the review, unless it now has the desired value. A patch
  * or forced apply would silently overwrite that change.
- * @param before the object just before sending
+ * @param current the object as read just before sending
  * @throws AppError `conflict`
  */
 export function assertNoConcurrentChanges(
@@ -18,8 +18,7 @@ export function assertNoConcurrentChanges(
   before: KubeObject | null,
 ): void {
   if (request.method !== 'PATCH' && request.method !== 'PUT') return
-  // Fail if the object was deleted or replaced, because an apply would recreate it with only the edited
-  // fields.
+  // Fail if the object was deleted or replaced: an apply would recreate it with only the edited fields.
   if (live !== null && live.metadata.uid !== before?.metadata.uid) throw concurrentChangeError([])
   if (before === null || before.metadata.resourceVersion === live?.metadata.resourceVersion) return
   const applied = request.contentType === applyPatchType ? parseRequestBody(request) : null

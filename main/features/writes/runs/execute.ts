@@ -40,7 +40,7 @@ export function createOrderedExecutor(waitUntilReady: WaitUntilReady): Executor 
   }
 }
 
-/** Returns true on success, which lets dependent steps run. */
+/** Returns true on success. The step is in phase `held` while it waits for a prerequisite to be ready. */
 async function sendStep(
   run: RunHandle,
   index: number,

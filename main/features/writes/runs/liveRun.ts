@@ -9,7 +9,7 @@ import { NoResponseError, type SendResult } from './send.ts'
 
 export interface RunDependencies {
   readonly clock: Clock
-  /** Sends a step and records it in the history. `entry` is the history entry's ID, if it can be undone. */
+  /** Sends a step and records it in the history. Returns the history entry's ID if it can be undone. */
   readonly send: (step: PlannedStep, signal: AbortSignal) => Promise<SendResult & { readonly entry?: string }>
   readonly execute: Executor
   readonly onInternalError: (error: unknown) => void
@@ -203,7 +203,7 @@ export class LiveRun {
   }
 }
 
-/** Creates the run's steps. An ownership-only step is sent only if its related write is sent. */
+/** Creates the run's steps. A step that only changes field ownership is sent only with its related write. */
 function createInitialSteps(steps: readonly PlannedStep[], selected: ReadonlySet<number> | null): RunStep[] {
   const sentOrigins = new Set(
     steps

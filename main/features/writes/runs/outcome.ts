@@ -27,8 +27,8 @@ export interface FieldDigest {
 }
 
 /**
- * Lets a write be detected by its values. managedFields is not enough: its timestamps have one-second
- * precision, and removals leave no entry.
+ * Hashes the fields that the user changed (`mine`), to check later whether the write was applied.
+ * managedFields is not enough: its timestamps have one-second precision, and removals leave no entry.
  */
 export function getFieldDigests({ step, live, result }: PlannedStep): readonly FieldDigest[] {
   return step.changes

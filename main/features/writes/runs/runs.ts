@@ -27,7 +27,7 @@ export interface RunsDependencies extends WritesDependencies {
   readonly onEnd: (run: LiveRun) => void
 }
 
-/** Tracks active and recently finished runs. */
+/** Tracks active and recently finished runs. A run is one execution of a write plan. */
 export class Runs {
   readonly summaries = new Observable<readonly RunSummary[]>([])
   readonly #deps: RunsDependencies
@@ -89,7 +89,7 @@ export class Runs {
   }
 
   /**
-   * Sends a step and records it in the history.
+   * Sends a step and records it in the history. `entry` is its history ID, if the write can be undone.
    * @throws AppError
    */
   async #send(step: PlannedStep, signal: AbortSignal): Promise<SendResult & { readonly entry?: string }> {

@@ -40,7 +40,7 @@ export class NoResponseError extends AppError {
 }
 
 /**
- * Sends a write at most once. If the response is lost, reads the object to determine the outcome.
+ * Sends a write, retrying version conflicts. If the response is lost, reads the object instead of resending.
  * @throws NoResponseError if the write cannot be confirmed, or AppError if the server rejects it
  */
 export async function sendOnce(
@@ -132,7 +132,7 @@ async function readCurrent(
 ): Promise<KubeObject | null> {
   if (!canVerifyOutcome(request)) return live
   return readLive(api, request, signal).catch((error: unknown) => {
-    // Ignore the error only if planning found no object, or a concurrent change could be missed.
+    // Ignore the error only if planning found no object. Otherwise a concurrent change could be missed.
     if (live === null && !signal.aborted) return null
     throw error
   })

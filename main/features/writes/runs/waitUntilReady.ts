@@ -6,7 +6,7 @@ import { parseRequestBody, parseRequestPath } from '../plan/request.ts'
 import type { PlannedRequest } from '../types.ts'
 
 const pollIntervalMs = 300
-/** This normally takes seconds, but a CRD with `NamesAccepted: False` never becomes ready. */
+/** Readiness normally takes seconds, but a CRD with `NamesAccepted: False` never becomes ready. */
 const timeoutMs = 60_000
 
 /**

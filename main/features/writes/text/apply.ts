@@ -83,7 +83,7 @@ export function buildApplyRequests(
     ...(forcedFields.length === 0 ? {} : { forcedFields, query: { ...applyRequest.query, force: true } }),
     after,
     warnings,
-    // Send even if no values change, because the apply also updates ownership and the annotation.
+    // Send even if no values change, to update field ownership and the last-applied annotation.
     isAlwaysSent:
       releasedPaths.length > 0 || manager !== kubectlManager || !matchesLastApplied(applied, live),
     // A dry run would not reflect the ownership patch, so preview the predicted result instead.

@@ -17,6 +17,7 @@ afterEach(() => rm(folder, { recursive: true, force: true }))
 async function openFiles(...contents: readonly (string | Buffer)[]): Promise<string> {
   for (const [index, content] of contents.entries())
     await writeFile(join(folder, `${100 + index}.yaml`), content)
+  // This file is not YAML and must be ignored.
   await writeFile(join(folder, 'notes.txt'), '"')
   return joinFilesForEditing(await readManifests([folder], {}), new ManifestWorker())
 }

@@ -24,7 +24,7 @@ interface ReadOptions {
 }
 
 /**
- * Reads files, and the .yaml, .yml and .json files in folders, each in its own encoding.
+ * Reads the given files, and the .yaml, .yml and .json files in the given folders. Detects each encoding.
  * @throws AppError if a path is missing, has no manifests, or exceeds the size limits
  */
 export async function readManifests(

@@ -21,7 +21,7 @@ const installOrder = [
 const installLastPattern =
   /^(?:(?:Validating|Mutating)(?:WebhookConfiguration|AdmissionPolicyBinding)|APIService)$/
 
-/** Lower stages are sent first. */
+/** Objects with a lower rank are applied first. */
 export function stageOf({ kind }: KubeObject): number {
   if (installOrder.includes(kind)) return installOrder.indexOf(kind)
   return installLastPattern.test(kind) ? installOrder.length + 1 : installOrder.length
@@ -32,7 +32,7 @@ export function keyOf({ object, ref }: OrderedObject): string {
   return `${object.kind}/${ref?.namespace}/${ref?.name}`
 }
 
-/** Keys of the objects that admission and validation look up for this one, other than its Namespace. */
+/** Keys of the objects that must exist before this one is applied, other than its Namespace. */
 export function getDependencyKeys({ object, ref, resolved }: OrderedObject): readonly string[] {
   const field = (...path: readonly string[]) => String(valueAt(object, path))
   const roleKind = field('roleRef', 'kind')

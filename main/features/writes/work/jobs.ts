@@ -54,7 +54,7 @@ export interface JobResults {
 
 const shapes = new WeakMap<KindSchema, Shape>()
 
-/** Returns the cached merge shape for a schema. */
+/** Derives the list types and merge keys from an OpenAPI schema. The result is cached. */
 export function getShape(schema: KindSchema | null): Shape {
   if (schema === null) return unknownShape
   const cached = shapes.get(schema)

@@ -38,7 +38,7 @@ export function getBuiltInResources(): readonly ResourceInfo[] {
 
 const documents = new Map<string, Fields>()
 
-/** Returns the bundled OpenAPI schema of a built-in kind. */
+/** Returns the bundled OpenAPI schemas of a kind's API version. `root` names the kind's own schema. */
 export function getBuiltInSchema(
   kind: GroupVersionKind,
 ): { readonly root: string; readonly schemas: Fields } | null {

@@ -25,7 +25,6 @@ interface CatalogState {
   readonly resources: ReadonlyMap<string, ServedResource>
   readonly etags: { readonly core: string; readonly named: string }
   readonly crdRevision: string
-  /** CRDs by API group. */
   readonly crds: ReadonlyMap<string, readonly StoredObject[]>
 }
 
@@ -102,6 +101,7 @@ export class Catalog {
           const served = this.#toServedResource(group.metadata.name ?? '', version.version, resource)
           resources.set(`${served.group}/${served.version}/${served.resource}`, served)
         }
+    // Every kind has the same Name column, so reuse the one for ConfigMaps.
     const [nameColumn] = this.#columns.get('/v1/configmaps') ?? []
     if (nameColumn !== undefined) {
       for (const served of buildCustomResources(crds, nameColumn))

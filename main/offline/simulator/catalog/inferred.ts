@@ -8,7 +8,7 @@ export interface InferredKind extends StoredResource {
   readonly version: string
   readonly kind: string
   readonly namespaced: boolean
-  /** Each version is stored separately, because versions can have different fields. */
+  /** The storage key. Each version is stored separately, because versions can have different fields. */
   readonly stored: StoredResource
 }
 

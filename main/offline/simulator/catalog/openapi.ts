@@ -5,7 +5,7 @@ import { unpack } from '../store/index.ts'
 import { text } from '../tables/index.ts'
 import type { Catalog } from './catalog.ts'
 
-/** Bundled documents are gzipped, and generated ones are plain JSON. `tag` is a hash of the content. */
+/** Bundled documents are gzipped, and generated ones are plain JSON. `hash` identifies the content. */
 export type OpenApiDocument =
   | { readonly format: 'gzip'; readonly bytes: Buffer; readonly tag: string }
   | { readonly format: 'json'; readonly text: string; readonly tag: string }

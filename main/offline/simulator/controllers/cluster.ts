@@ -39,7 +39,7 @@ export const resourceTypes = {
 
 const nameSuffixAlphabet = 'bcdfghjklmnpqrstvwxz2456789'
 
-/** The simulated controllers' access to the store. Their writes bypass admission. */
+/** Reads and writes the store for the simulated controllers. These writes bypass admission. */
 export class Cluster {
   readonly store: SnapshotStore
   readonly catalog: Catalog

@@ -40,7 +40,7 @@ const reconcilers: ReadonlyMap<string, Reconciler> = new Map([
 
 /**
  * Simulated controllers that react to client writes. A workload is reconciled only after a client has written
- * it or one of its dependents. Other workloads keep their initial state.
+ * it or one of its dependents, which makes it "managed". Other workloads keep their initial state.
  */
 export class Controllers {
   readonly #cluster: Cluster

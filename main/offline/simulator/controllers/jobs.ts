@@ -3,9 +3,7 @@ import { hasCondition, integer, text } from '../tables/index.ts'
 import { type Cluster, getSpecNumber, isTerminating, maxPods, resourceTypes } from './cluster.ts'
 import { isReady, listActivePods, podFromTemplate } from './replicas.ts'
 
-/**
- * Creates Pods until the Job reaches its completions, unless it is suspended. Simulated Pods always succeed.
- */
+/** Creates Pods until the Job is complete, unless it is suspended. Simulated Pods always succeed. */
 export function reconcileJob(cluster: Cluster, job: KubeObject): void {
   if (isTerminating(job) || hasCondition(job, 'Complete') || hasCondition(job, 'Failed')) return
   const succeeded = cluster

@@ -97,7 +97,7 @@ export function listActivePods(cluster: Cluster, owner: KubeObject): readonly Ku
     .filter(pod => !isTerminating(pod) && !isPodFinished(pod))
 }
 
-/** Deletes unscheduled Pods first, then unready Pods, then the newest. */
+/** Sorts unscheduled Pods first, then unready Pods, then the newest. */
 function byDeletionOrder(a: KubeObject, b: KubeObject): number {
   const rank = (pod: KubeObject): number =>
     text(at(pod, 'spec', 'nodeName')) === '' ? 0 : isReady(pod) ? 2 : 1

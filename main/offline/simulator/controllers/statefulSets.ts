@@ -117,7 +117,7 @@ function deletePod(cluster: Cluster, statefulSet: KubeObject, pod: KubeObject): 
   cluster.recordEvent(statefulSet, 'SuccessfulDelete', message, component)
 }
 
-/** Replaces the highest outdated Pod at or above the partition. */
+/** Replaces the outdated Pod with the highest ordinal, if it is at or above the partition. */
 function replaceOutdatedPod(
   cluster: Cluster,
   statefulSet: KubeObject,

@@ -3,8 +3,8 @@ import type { StoredResource } from '../store/index.ts'
 import { text } from '../tables/index.ts'
 
 /**
- * The result of a delete. The object is either removed, or marked until its finalizers and grace period
- * finish.
+ * The result of a delete. The object is either removed, or keeps a deletionTimestamp until its finalizers
+ * are cleared and its grace period ends.
  */
 export interface Deletion {
   readonly object: JsonObject

@@ -19,7 +19,7 @@ export interface ListRequest {
   readonly namespace: string
   readonly matches: ObjectPredicate | null
   readonly query: URLSearchParams
-  /** The store's current version. */
+  /** The store's current resourceVersion. */
   readonly version: number
 }
 
@@ -31,7 +31,7 @@ export interface ListPage {
   readonly remaining: number | null
 }
 
-/** The content of a continue token: the list's version and the last key returned. */
+/** The content of a continue token: the list's resourceVersion and the last key returned. */
 interface Cursor {
   readonly version: number
   readonly after: string
@@ -114,7 +114,7 @@ function decodeToken(token: string): Cursor | null {
   throw badRequest('invalid continue token: continue key is not valid')
 }
 
-/** Converts a custom resource to the requested version by changing only its apiVersion. */
+/** Converts a custom resource to the requested API version by changing only its apiVersion. */
 export function atVersion(object: KubeObject, { group, version, isCustom }: ServedResource): KubeObject {
   const apiVersion = group === '' ? version : `${group}/${version}`
   return !isCustom || object.apiVersion === apiVersion ? object : { ...object, apiVersion }

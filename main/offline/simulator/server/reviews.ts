@@ -44,7 +44,7 @@ const handlers: ReadonlyMap<string, ReviewHandler> = new Map<string, ReviewHandl
 ])
 
 /**
- * Returns the response to a review, or null if the resource is not a review.
+ * Handles SubjectAccessReview and the other auth review APIs. Returns null for any other resource.
  * @throws StatusError 400 if the body is not a JSON object, 413 if it is too large
  */
 export async function handleReview(context: ReviewContext): Promise<object | null> {

@@ -9,6 +9,7 @@ describe('invalid requests', () => {
     ['GET', '/api/v1/unknowns', 404, 'NotFound'],
     ['GET', '/api/v1/namespaces/a/pods/missing', 404, 'NotFound'],
     ['GET', '/api/v1/namespaces/a/pods/one/log', 404, 'NotFound'],
+    // `NothingRuns` is specific to the simulator, which has no containers to connect to.
     ['GET', '/api/v1/namespaces/a/pods/one/exec', 400, 'NothingRuns'],
     ['GET', '/api/v1/namespaces/a/pods/one/portforward', 400, 'NothingRuns'],
     ['GET', '/api/v1/pods/one', 404, 'NotFound'],

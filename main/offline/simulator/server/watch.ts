@@ -16,7 +16,6 @@ export interface WatchRequest {
   readonly format: ResponseFormat
   readonly query: URLSearchParams
   readonly clock: Clock
-  /** Milliseconds between bookmarks. */
   readonly bookmarkInterval: number
   /** Returns the store's current resource version. */
   version(): number

@@ -65,8 +65,8 @@ export class SnapshotStore {
   }
 
   /**
-   * Adds an object with its original resource version. Packed collections never change, so watches can start
-   * from any version.
+   * Adds a serialized object with its original resource version. Collections loaded this way never change, so
+   * watches can start from any version.
    */
   loadPacked(resource: StoredResource, packed: PackedObject): void {
     this.collection(resource).load(packed.key, packed)

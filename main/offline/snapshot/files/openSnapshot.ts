@@ -19,7 +19,6 @@ export interface OpenSnapshotOptions {
   readonly onChange: () => void
   readonly folder?: string
   readonly workerUrl?: URL
-  /** Heap limit of the worker. */
   readonly heapMegabytes?: number
 }
 

@@ -107,6 +107,7 @@ it('serves an open snapshot as a read-only API server', async () => {
       problems: [{ file: expect.stringMatching(/d\.yaml$/), line: expect.any(Number) }],
     },
   ])
+  // `dump` here and in `NotInDump` is the released name for a snapshot.
   expect(await getJson(socket, '/version')).toEqual({ major: '', minor: '', gitVersion: 'dump' })
   expect(await getJson(socket, '/api/v1/namespaces/a/configmaps/one')).toMatchObject({
     data: { a: '1' },

@@ -97,7 +97,7 @@ export class SnapshotRegistry {
     this.#publishAll()
   }
 
-  /** Whether the files are assumed to be the whole cluster. */
+  /** Whether the snapshot is assumed to contain every object in the cluster. */
   isComplete(context: ContextId): boolean {
     return this.#completeOverrides.get(context) ?? this.#find(context)?.assumeComplete === true
   }
@@ -246,7 +246,7 @@ function toContextEntry({ context, name, paths }: Snapshot): ContextEntry {
     label: name,
     source: paths.join(', '),
     origin: 'snapshot',
-    cluster: 'dump',
+    cluster: 'dump', // The legacy name for a snapshot.
     server: '',
     user: '',
     signIn: { type: 'none' },

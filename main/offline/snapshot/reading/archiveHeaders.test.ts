@@ -57,6 +57,7 @@ it.each([
 })
 
 it('finds a zip64 size after another extra field', async () => {
+  // An extended timestamp field, followed by a zip64 field that holds the size.
   const extra = Buffer.from('5554010000' + '010008000700000005000000', 'hex')
   const entry = Buffer.concat([directoryOf(createZip({ a: '' })).subarray(0, -22), extra])
   entry.writeUInt32LE(0xffffffff, 24)

@@ -69,6 +69,7 @@ export async function* readTarHeaders(reader: ForwardReader): AsyncGenerator<rea
     const name = type === '0' ? (extended?.name ?? parseTarName(buffer, headerOffset)) : ''
     extended = undefined
     batch.push({ name, size, offset, isFile: type === '0' && !name.endsWith('/') })
+    // A GNU long name (`L`) or a PAX header (`x`) applies to the next entry.
     if (type === 'L' || type === 'x') {
       if (size > 65_536) break
       if (!reader.isBuffered(offset, size)) {

@@ -80,6 +80,7 @@ it.each(formats)('counts the files of a large archive without an extension in a 
 it.each([0, 100_000])('reports a wrong checksum for a zip entry with %i comment lines', async lines => {
   const zip = createZip({ 'a.yaml': configMapYaml('a') + '#\n'.repeat(lines) })
   expect(await read('a.zip', zip)).toMatchObject({ objects: 1, problems: [] })
+  // Overwrite the CRC-32 in the central directory.
   zip.writeUInt32LE(1, zip.indexOf('PK\x01\x02') + 16)
   expect((await read('a.zip', zip)).problems).toContainEqual(
     expect.stringMatching(/a.yaml.*checksum does not match/),
@@ -88,6 +89,7 @@ it.each([0, 100_000])('reports a wrong checksum for a zip entry with %i comment 
 
 it('suggests extracting a zip that uses bzip2', async () => {
   const zip = createZip(manifestFiles(2))
+  // Set the compression method in the central directory to 12 (bzip2).
   zip.writeUInt16LE(12, zip.indexOf('PK\x01\x02') + 10)
   expect(await read('a.zip', zip)).toMatchObject({
     objects: 1,
@@ -105,6 +107,7 @@ it('enforces the limits on a small nested archive without an extension', async (
   ])
 })
 
+/** Files that together exceed the 1 MB test limit, which the error message rounds to "0 GB". */
 const oversizedFiles = (name: string): ArchiveFiles => ({
   ...manifestFiles(1),
   [`a/${name}`]: Buffer.alloc(600_000, '\n'),

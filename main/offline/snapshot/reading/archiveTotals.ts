@@ -20,7 +20,7 @@ const initialScanBytes = 256 * 2 ** 20
 const scanBytesPerFile = 16 * 1024
 /** yauzl is too slow to search a larger zip for nested archives. */
 const maxSearchedZipEntries = 5000
-/** Files of at least this size with an unknown extension are checked for being archives. */
+/** Files of at least this size with an unknown extension may be archives, and are inspected. */
 const minInspectedBytes = 2 ** 20
 
 /** Checks the archives' headers against the limits, which is much faster than reading their files. */
@@ -55,7 +55,7 @@ class ArchiveTotals {
 
   constructor(limits: Limits) {
     this.#limits = limits
-    // Only the ratio applies here, because `#count` checks the total.
+    // Only the compression ratio limit applies here, because `#addToTotals` checks the total.
     this.#limiter = new DecompressionLimiter({ ...limits, expandedBytes: Number.POSITIVE_INFINITY })
   }
 
@@ -120,7 +120,7 @@ class ArchiveTotals {
     }
   }
 
-  /** Whether a zip entry will be decompressed. Only manifests and some logs are. */
+  /** Whether a zip entry will be decompressed. Manifests and the first logs are, so this counts logs. */
   #isExpanded(name: string): boolean {
     const category = classifyFile(`/${name}`)
     if (category === 'other' || isHiddenEntry(name)) return false

@@ -132,7 +132,7 @@ export function openZip(source: string | Buffer): Promise<ZipFile> {
   })
 }
 
-/** The limit is halved if the size is unknown, because exceeding it is detected only after buffering. */
+/** Buffers a nested zip. An unknown size halves the limit, since an overrun shows only after buffering. */
 export async function readInnerZip(
   source: AsyncIterable<Buffer>,
   declaredSize: number | undefined,

@@ -1,7 +1,7 @@
 export interface PeekResult {
   /** The first bytes. Shorter than requested if the source ends early. */
   readonly head: Buffer
-  /** The head is the whole source. */
+  /** True if the source ended before the requested length, so `head` is all of it. */
   readonly isComplete: boolean
   /** All bytes, including the head. Can be iterated only once. */
   readonly bytes: AsyncGenerator<Buffer>

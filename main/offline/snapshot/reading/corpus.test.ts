@@ -3,6 +3,7 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import { setUpTempFolder } from '#test/support/snapshotReader.ts'
 
+/** Manifests from public projects, kept outside this repository. */
 const corpus = path.join(
   process.env.GATEHOUSE_SHARED ?? path.join(import.meta.dirname, '../../../../../shared'),
   'corpus',

@@ -31,7 +31,7 @@ export interface DocumentReaderOptions {
   readonly onProgress: () => void
 }
 
-/** Parses the documents that a splitter finds in one file and passes the objects to the collector. */
+/** Parses the documents that the JSON or YAML splitter finds in one file and collects their objects. */
 export class DocumentReader implements SplitSink {
   readonly #options: DocumentReaderOptions
   /** Items without a kind, buffered until the list's kind is known. */

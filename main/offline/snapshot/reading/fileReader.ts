@@ -54,8 +54,8 @@ interface Source {
   readonly label: string
   /** The label without compression extensions, used to detect the file type. */
   readonly name: string
-  readonly isExplicit: boolean
-  readonly depth: number
+  readonly isExplicit: boolean // Named by the user, not found in a folder or archive.
+  readonly depth: number // Levels of archives and compression around the file.
   readonly diskPath: string | null
   /** In bytes, if an archive declares it. */
   readonly size?: number

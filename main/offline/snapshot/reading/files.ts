@@ -45,7 +45,7 @@ export async function listFiles(
       await addFolder(path.join(file, '_').slice(0, -1), path.join(realPath, path.sep))
     else if (isExplicit) problems.add(file, 0, 'Not a file or folder.')
   }
-  // Both paths end with a separator. Only links need `stat` here.
+  // Both paths end with a separator. Only symlinks need `stat`; other entries already have their type.
   const addFolder = async (folder: string, realPath: string): Promise<void> => {
     if (seen.has(realPath)) return
     seen.add(realPath)
@@ -70,7 +70,7 @@ export async function listFiles(
   return files
 }
 
-/** Counts the regular files in folders, and stops above the limit. This takes half the time of listing them. */
+/** Counts the regular files in folders, and stops above the limit. Twice as fast as `listFiles`. */
 function countFiles(roots: readonly string[], limit: number): number {
   // A Set visits the folders that are added during the loop, and each only once.
   const folders = new Set(roots.map(root => path.join(root, path.sep)))

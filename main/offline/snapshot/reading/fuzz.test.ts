@@ -43,6 +43,7 @@ it.each(files)(
       expect(result.objects + result.problems.length, label).toBeGreaterThan(0)
       // Truncation between two YAML documents cannot be detected.
       if (isTruncated && result.problems.length === 0) expect(name, label).toBe('stream.yaml')
+      // Allow for corruption that splits one object into several.
       expect(result.objects, label).toBeLessThanOrEqual(total + 3)
     }
   },

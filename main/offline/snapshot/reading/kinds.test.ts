@@ -62,6 +62,7 @@ it('fills in server-managed fields deterministically', async () => {
     uid: expect.stringMatching(/^[0-9a-f]{8}-/),
   })
   expect((await folder.read([file])).object('web').metadata.uid).toBe(metadata.uid)
+  // `NotInDump` marks a placeholder for a namespace that the snapshot does not contain.
   expect(read.object('default').status).toEqual({ phase: 'NotInDump' })
 })
 

@@ -43,7 +43,7 @@ export class BuiltInKinds {
     return this.#anyVersion.get(`${group}/${kind}`) ?? null
   }
 
-  /** Returns the plural and scope of a Kubernetes kind whose group or version is not served here. */
+  /** Returns the plural and scope of a Kubernetes kind that is missing from the bundled discovery data. */
   findUnserved(group: string, kind: string): Pick<KnownKind, 'resource' | 'namespaced'> | null {
     const isUpstream = group === '' || !group.includes('.') || group.endsWith('.k8s.io')
     if (!isUpstream) return null

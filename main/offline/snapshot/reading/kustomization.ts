@@ -1,6 +1,6 @@
 import { type Fields, stringOf, textAt } from '#shared/kube/index.ts'
 
-/** @param label a path, or `archive » entry` for a file inside an archive */
+/** @param displayPath a path, or `archive » entry` for a file inside an archive */
 export function isKustomizationFile(label: string): boolean {
   return /(?:^|[\\/]|» )kustomization(?:\.ya?ml)?$/i.test(label)
 }

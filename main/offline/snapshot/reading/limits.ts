@@ -4,14 +4,14 @@ export interface Limits {
   readonly files: number
   /** Total decompressed size of all archives. */
   readonly expandedBytes: number
-  /** Maximum compression ratio. Files above it share an allowance of `ratioAllowanceBytes`. */
+  /** Maximum compression ratio. Files that exceed it may expand to `ratioAllowanceBytes` in total. */
   readonly ratio: number
   readonly ratioAllowanceBytes: number
   /** Maximum depth of nested archives. */
   readonly nesting: number
   /** Size of one object's text. For comparison, etcd rejects objects above 1.5 MB. */
   readonly objectBytes: number
-  /** Reading a file stops after this many bytes or documents in a row without an object. Logs do not count. */
+  /** Reading a file stops after this many bytes or documents in a row with no object. Logs are exempt. */
   readonly bytesWithoutObject: number
   readonly documentsWithoutObject: number
   /** Size of a nested zip, which must be buffered in memory. */

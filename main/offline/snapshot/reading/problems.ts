@@ -24,7 +24,7 @@ export class Problems {
 
   /**
    * @param line 1-based, or 0 if the problem applies to the whole file
-   * @param harmless set if no object was lost, because it is a duplicate or not a Kubernetes object
+   * @param harmlessReason set if the skipped document is a duplicate or not a Kubernetes object
    */
   add(file: string, line: number, message: string, harmless?: 'duplicate' | 'unrelated'): void {
     this.#count++
@@ -38,7 +38,7 @@ export class Problems {
     })
   }
 
-  /** Used when a limit stops the read, so that the message is not crowded out by earlier problems. */
+  /** Adds a problem at the top, so it is listed even beyond `maxProblems`. For limits that stop the read. */
   addFirst(file: string, message: string): void {
     this.#count++
     this.#items.unshift({ file, message })

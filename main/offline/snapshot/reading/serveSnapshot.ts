@@ -113,6 +113,6 @@ function toErrorBody(error: unknown, name: string): AppErrorBody | null {
 /** Snapshots do not record the server version, so use the kubelet version as a lower bound. */
 function inferVersionInfo({ kubeletVersion }: ReadSnapshotResult): object {
   const [, major = '', minor = ''] = /^v(\d+)\.(\d+)/.exec(kubeletVersion) ?? []
-  if (kubeletVersion === '') return { major, minor, gitVersion: 'dump' }
+  if (kubeletVersion === '') return { major, minor, gitVersion: 'dump' } // Marks an unknown version.
   return { major, minor, gitVersion: `nodes ${kubeletVersion}`, kubeletVersion }
 }

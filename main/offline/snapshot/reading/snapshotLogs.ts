@@ -100,7 +100,7 @@ async function* readChunks(reader: Reader, { begin, end }: Range): AsyncGenerato
 
 /** Returns the offset of the last `lineCount` lines. */
 async function findTailStart(reader: Reader, { begin, end }: Range, lineCount: number): Promise<number> {
-  // A trailing newline does not start another line.
+  // Count one extra newline, because a trailing newline does not start another line.
   let remaining = lineCount + 1
   if (lineCount === 0) return end
   for (let offset = end; offset > begin; ) {

@@ -56,7 +56,7 @@ export class JsonSplitter implements Splitter {
   #itemDepth = 0
   #hadItems = false
   #gap = { afterLine: 0, lines: 0 }
-  /** The start of the last top-level string, which may be a key. */
+  /** The first 8 characters of the last top-level string, which is enough to recognize the key `items`. */
   #key = ''
   #isKeyItems = false
 

@@ -106,7 +106,7 @@ export class YamlSplitter implements Splitter {
       startsWith(chunk, from, this.#firstKey)
     )
       this.#endDocument()
-    if (chunk[from] !== dash) this.#isBeforeApiVersion = chunk[from] === 0x61 && (chunk[from + 1] ?? 0) < 0x70
+    if (chunk[from] !== dash) this.#isBeforeApiVersion = chunk[from] === 0x61 && (chunk[from + 1] ?? 0) < 0x70 // 'a', then < 'p'
     const isItems = startsWith(chunk, from, 'items:') || startsWith(chunk, from, '"items":')
     this.#isComplete ||= isItems || startsWith(chunk, from, 'metadata:')
     if (this.#firstKey !== null && !isItems) return

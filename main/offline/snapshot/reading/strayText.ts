@@ -11,11 +11,11 @@ export const logEnd = '==== END logs'
 
 /**
  * Scans the text between JSON values. Skips separators and the logs in `kubectl cluster-info dump` output,
- * and reports any other text once per gap.
+ * and reports any other text at most once between two values.
  */
 export class StrayTextScanner {
   readonly #sink: SplitSink
-  /** The start of the current line. */
+  /** The first 64 characters of the current line, which is enough to recognize a marker. */
   #text = ''
   #line = 0
   #inLog = false

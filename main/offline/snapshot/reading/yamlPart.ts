@@ -2,7 +2,6 @@ const empty = Buffer.alloc(0)
 
 /** Collects the lines of one document or item, merging adjacent ranges to avoid allocations. */
 export class YamlPart {
-  /** Number of the first line. */
   line = 0
   bytes = 0
   #pieces: Buffer[] = []

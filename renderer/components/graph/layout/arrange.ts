@@ -8,7 +8,7 @@ type Shape = Pick<GroupShape, 'nodes' | 'edges'>
 /** The distance from one node to the next. */
 const getGridStep = ({ width, height }: Size): Point => ({ x: width + gap.x, y: height + gap.y })
 
-/** Lays out each connected component from left to right. Components with an `important` node come first. */
+/** Lays out each connected component from left to right. Components with a priority node come first. */
 export function arrangeComponents(
   { nodes, edges, important, hasHeader }: GroupShape,
   nodeSize: Size,

@@ -20,7 +20,7 @@ export interface GroupShape {
   readonly hasHeader: boolean
   readonly isExpanded: boolean
   readonly nodes: readonly string[]
-  /** Nodes whose components are placed first. */
+  /** Nodes whose connected components are placed first. */
   readonly important: readonly string[]
   readonly edges: readonly (readonly [from: string, to: string])[]
 }

@@ -17,7 +17,6 @@ function frame(id: string, text: string, layoutKey = ''): GroupShape {
     edges,
   }
 }
-/** Builds a collapsed group. */
 const card = (id: string): GroupShape => ({ ...frame(id, ''), isExpanded: false, nodes: [] })
 const runLayout = (groups: readonly GroupShape[], previous: Layout | null = null, width = 1200) =>
   layoutGraph({ groups, width, previous })

@@ -9,7 +9,7 @@ import type { LayoutApi } from './layout.worker.ts'
 export interface PositionedGraph {
   readonly groups: readonly GraphGroup[]
   readonly layout: Layout
-  /** Graphs with the same epoch share their node positions. */
+  /** Graphs with the same key share their node positions. */
   readonly epoch: string
 }
 

@@ -21,6 +21,7 @@ function group(text: string, title: string | null = null): GraphGroup {
   }
 }
 
+/** Formats each row as `id position/siblingCount`, with one leading dash per level of nesting. */
 const formatRows = (groups: readonly GraphGroup[], folded: readonly string[] = []) =>
   buildOutlineRows(groups, new Set(folded)).map(
     row => `${'-'.repeat(row.level - 1)}${row.id} ${row.position}/${row.siblingCount}`,

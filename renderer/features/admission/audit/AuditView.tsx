@@ -28,6 +28,7 @@ export function AuditView({ context, params }: AuditViewProps) {
   const request = toAuditRequest(context, params)
   const edit = (text: string): void => {
     updateParams({ draft: text })
+    // Start the audit when a manifest is pasted into the empty editor.
     if (draft === '' && text.trim().includes('\n')) startAudit(runKey, { ...request, draft: text })
   }
   const { view = null } = run ?? {}

@@ -22,7 +22,7 @@ interface ViolationsProps {
 const initialQuery: ViolationQuery = { start: 0, count: 120 }
 const groupings = ['owner', 'policy', 'namespace', 'nothing'].map(id => ({ id, label: id }))
 
-/** The results of the audit, PolicyReports and constraint status in one table. */
+/** The violations from the audit, PolicyReports and Gatekeeper constraints in one table. */
 export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNode {
   const [query, setQuery] = useState(initialQuery)
   const isGrouped = query.groupBy !== undefined && query.group === undefined
@@ -113,6 +113,7 @@ interface FiltersProps {
 
 function Filters({ view: { byEffect, byChange }, query, onChange }: FiltersProps): ReactNode {
   const chips = [
+    // `change` is whether the draft adds a violation (`new`), resolves it (`gone`) or keeps it (`same`).
     ...changes.map(id => ({
       field: 'change' as const,
       id,

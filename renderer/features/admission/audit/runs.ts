@@ -24,7 +24,7 @@ const maxRuns = 6
 const runs = new Map<string, RunEntry>()
 const listeners = new Set<() => void>()
 
-/** Returns the run for a key, such as a context's audit view, or null if none has started. */
+/** Returns the run that `startAudit` started with this key, or null if there is none. */
 export function useAuditRun(key: string): AuditRun | null {
   const subscribe = useCallback((listener: () => void) => {
     listeners.add(listener)

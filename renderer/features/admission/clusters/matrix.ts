@@ -299,7 +299,7 @@ function findDifferences(current: Fingerprint, baseline: Fingerprint): readonly 
     return value === referenceValue ? [] : [formatDifference(key, value, referenceValue)]
   })
   const changedFields = Object.keys(current.digests).filter(key => {
-    // An unbound policy is reported separately.
+    // Empty means that the policy is unbound or the objects could not be listed.
     if (
       ['bindings', 'constraints', 'exceptions'].includes(key) &&
       (current.digests[key] === '' || baseline.digests[key] === '')

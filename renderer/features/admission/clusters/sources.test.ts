@@ -8,6 +8,7 @@ const kinds = [
   'ValidatingAdmissionPolicyBinding',
   'ValidatingWebhookConfiguration',
 ]
+/** `states` overrides the load state of each of `kinds`, in order. A fourth entry applies to Namespace. */
 const createCluster = (states: readonly Partial<SourceNote>[]): ComparedCluster => {
   const sources = states.map((overrides, index) => ({
     kind: kinds[index] ?? 'Namespace',

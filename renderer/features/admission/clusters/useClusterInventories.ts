@@ -11,7 +11,7 @@ export interface ClusterInventories {
   readonly failures: ReadonlyMap<ContextId, AppErrorBody>
 }
 
-/** Watches the policies and webhooks of all open contexts. Closed contexts are not contacted. */
+/** Watches the policies and webhooks of all connected contexts, without connecting to any others. */
 export function useClusterInventories(referenceContext: ContextId): ClusterInventories {
   const isActive = useIsViewActive()
   const openContexts = useReadyContexts()

@@ -34,12 +34,12 @@ export function StateLabel({ state }: { readonly state: CoverageState }): ReactN
 }
 
 interface ReasonsProps extends ContextProps {
-  /** The policy name. A sole binding with the same name is not labeled. */
+  /** The policy name. If the policy's only binding has the same name, the binding name is omitted. */
   readonly policy: string
   readonly results: Coverage['results']
 }
 
-/** One line for each binding. */
+/** Explains the coverage state of each binding, one per line. */
 export function Reasons({ context, policy, results }: ReasonsProps): ReactNode {
   return results.map(({ binding, state, reason }) => (
     <div key={binding?.id ?? ''} className="underlined-links note-text">

@@ -7,7 +7,7 @@ import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { buildCoverageRows, type CoverageRow } from './coverageRows.ts'
 
 interface CoverageState {
-  /** Null until every kind has loaded or failed. */
+  /** Null until every kind has loaded or failed. Does not wait for parameter objects. */
   readonly rows: readonly CoverageRow[] | null
   readonly namespaces: PolicyCatalog['namespaces']
   readonly sources: readonly SourceNote[]

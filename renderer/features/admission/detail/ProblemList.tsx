@@ -2,7 +2,7 @@ import { Chip, Panel, Section, StatusIcon } from '#renderer/components/ui/index.
 import { type EntryFinding, toneOfFinding } from '#shared/admission/findings/types.ts'
 import styles from './ProblemList.module.css'
 
-/** The Problems card, worst first. Hidden when there are none. */
+/** The Problems card. Hidden when there are no problems. */
 export function ProblemList({ problems }: { readonly problems: readonly EntryFinding[] }) {
   if (problems.length === 0) return null
   return (

@@ -19,7 +19,7 @@ export function SettingValue({ setting, unit = '' }: SettingValueProps) {
   )
 }
 
-/** Lists an object's field managers, most recent first. */
+/** Lists an object's three most recent field managers. */
 export function FieldManagers({ writers }: { readonly writers: readonly Writer[] }) {
   if (writers.length === 0) return <span className="secondary-text">not recorded</span>
   return (

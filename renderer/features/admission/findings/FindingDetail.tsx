@@ -16,9 +16,7 @@ export interface FindingDetailProps extends ContextProps {
   readonly selectedKey: string
 }
 
-/**
- * Shows a finding's evidence, affected objects, impact and suggested fix (`fix.words` is its description).
- */
+/** Shows a finding's evidence, objects, impact and fix. `why` and `fix.words` are released JSON keys. */
 export function FindingDetail({ context, row, selectedKey }: FindingDetailProps) {
   const finding = row.members.find(({ key }) => key === selectedKey) ?? row
   const { id, severity, title, evidence, objects, why: impact, fix } = finding

@@ -18,7 +18,7 @@ export interface FindingListProps {
   readonly action: ReactNode
 }
 
-/** Lists findings, most severe first. Supports navigation with the arrow keys, `j`, `k`, `g` and `G`. */
+/** Lists findings, grouped by severity. Supports navigation with the arrow keys, `j`, `k`, `g` and `G`. */
 export function FindingList({ findings, selected, onSelect, notes, action }: FindingListProps) {
   const list = useRef<HTMLDivElement>(null)
   const hasMoved = useRef(false)

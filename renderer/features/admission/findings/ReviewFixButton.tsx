@@ -12,7 +12,7 @@ interface ReviewFixButtonProps extends ContextProps {
   readonly diff: FixDiff
 }
 
-/** Opens a finding's fix in the write review. Snapshots cannot be changed, so they have no button. */
+/** Opens a finding's fix in the review dialog. Renders nothing for snapshots, which are read-only. */
 export function ReviewFixButton({ context, diff }: ReviewFixButtonProps): ReactNode {
   const { run, isBusy } = useAction(announceError)
   if (useContextEntry(context)?.origin === 'snapshot') return null
@@ -35,6 +35,6 @@ function planFix(context: ContextId, { object: { kind, ref }, operations }: FixD
     method: { type: 'create' },
     namespace: ref.namespace,
     fieldValidation: 'Strict',
-    leave: [],
+    leave: [], // No fields are left to other field managers.
   })
 }

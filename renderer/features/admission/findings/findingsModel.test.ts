@@ -27,7 +27,7 @@ const finding = (key: string, severity: Finding['severity'], name: string): Find
   objects: [object(name)],
   evidence: [`Service platform/${name} was not found.`],
   why: '',
-  fix: { words: '' },
+  fix: { words: '' }, // `words` is the description of the fix.
   docs: '',
 })
 

@@ -9,7 +9,7 @@ export interface FindingFilter {
   readonly text: string
   /** Null matches every severity. */
   readonly severity: FindingSeverity | null
-  /** An engine ID. Empty matches every engine. */
+  /** A policy engine ID. Empty matches every engine. */
   readonly engine: string
 }
 

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { computeTextDiff, foldText, formatTextDiff } from './textDiff.ts'
 
-/** Prefixes each line with the first letter of its kind: same, removed or added. */
 const compactDiff = (before: string, after: string) =>
   computeTextDiff(before, after).map(({ kind, text }) => `${kind[0]} ${text}`)
 

@@ -90,7 +90,6 @@ export function CelField(props: CelFieldProps) {
   )
 }
 
-/** Returns true if no specific control has focus. */
 function isFocusFree(): boolean {
   const { activeElement } = document
   return (

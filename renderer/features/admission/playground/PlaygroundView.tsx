@@ -4,7 +4,7 @@ import { type AdmissionQuery, addressOf, navigate, type PlaygroundParams } from 
 import { Playground } from './Playground.tsx'
 
 export interface PlaygroundViewProps extends ContextProps {
-  /** `scratch` is the editor input and `question` is the admission request. Both are route fields. */
+  /** The editor input (`scratch`) and the admission request (`question`), named after their route fields. */
   readonly scratch: PlaygroundParams
   readonly question: AdmissionQuery
 }
@@ -32,6 +32,7 @@ export function PlaygroundView({ context, scratch, question }: PlaygroundViewPro
         const isTyping = latest.current.query.object.type === 'text' && patch.object !== undefined
         latest.current = {
           ...latest.current,
+          // `isTextAway` means that the YAML exists only in another window, which an edit overrides.
           query: { ...latest.current.query, ...patch, isTextAway: false },
         }
         updateUrl(isTyping)

@@ -30,6 +30,7 @@ describe('evaluation errors', () => {
   it('reports the operand types when no overload matches', () => {
     const source = 'object.metadata.name + 1 == 2'
     const message = 'no such overload'
+    // The source range of each subexpression, with its value or error as `text`.
     const parts = [
       { start: 0, end: source.length, text: message },
       { start: 0, end: 24, text: message },

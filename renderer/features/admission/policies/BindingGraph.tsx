@@ -16,7 +16,7 @@ interface BindingGraphProps extends ContextProps {
 }
 
 const rowHeightPx = 78
-/** A graph with more rows is panned. */
+/** Limits the height. The user pans to see further rows. */
 const maxRows = 4
 
 export function BindingGraph({

@@ -6,7 +6,7 @@ import styles from '../detail/Detail.module.css'
 
 interface PolicyRulesProps {
   readonly policy: CatalogPolicy
-  /** Paths of the rules to mark, such as `validations[1]`. */
+  /** Paths of the rules that match an admission error, such as `validations[1]`. */
   readonly markedPaths: readonly string[]
 }
 

@@ -95,7 +95,7 @@ function formatNamespaces(
   )
   if (bindings.length === 0) return policy.fallback?.state === 'unknown' ? 'Unknown' : '–'
   if (policy.resourceRules.length === 0) return 'Unknown'
-  // For Kyverno and Gatekeeper policies, the engine's own namespace exclusions may be unreadable.
+  // Only Kyverno and Gatekeeper policies have `digests`. The engine's namespace exclusions may be unreadable.
   if (policy.digests && bindings.some(({ override }) => override?.state === 'unknown')) return 'Unknown'
   if (bindings.some(({ namespaces }) => namespaces?.length === 0)) return 'All'
   const lists = bindings.map(resolveNames)

@@ -2,7 +2,7 @@ import type { ViolationSummary } from '#shared/ipc/index.ts'
 import type { CatalogPolicy } from '#shared/policy/catalog/types.ts'
 import type { AuditRun } from '../audit/runs.ts'
 
-/** The latest audit, and the counts from all sources. */
+/** The latest audit, and the violation counts from audits, PolicyReports and Gatekeeper constraints. */
 export interface PolicyResults {
   readonly run: AuditRun | null
   readonly summary: ViolationSummary | null

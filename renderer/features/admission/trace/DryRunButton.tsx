@@ -2,7 +2,7 @@ import { Button } from '#renderer/components/ui/index.ts'
 import { DryRunConsent } from './DryRunConsent.tsx'
 import type { RequestProps } from './useRequest.ts'
 
-/** Sends the request as a dry run. Hidden without an object, for connections, and for patches. */
+/** Sends the request as a dry run. Hidden for CONNECT requests, patches and requests without an object. */
 export function DryRunButton(props: RequestProps) {
   const { resolved, state, dryRun } = props.request
   if (resolved.type !== 'complete') return null

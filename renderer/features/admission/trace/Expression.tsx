@@ -7,7 +7,7 @@ type Operands = NonNullable<TraceStep['evidence']>[number]['operands']
 
 interface ExpressionProps {
   readonly expression: ExpressionTrace
-  /** For a failed expression: the operands to mark and list. */
+  /** For a failed expression: the operands to highlight and show the values of. */
   readonly operands?: Operands | undefined
 }
 

@@ -23,7 +23,7 @@ interface ObjectLinesProps {
 const lineHeight = 20
 const signs = { same: ' ', added: '+', removed: '−' } as const
 
-/** An object as YAML, with its changes and offending fields labeled by step. Other lines are folded. */
+/** An object as YAML, with its changes and violations labeled by admission step. Other lines are folded. */
 export function ObjectLines({ lines, object, steps, marks, showDefaults }: ObjectLinesProps) {
   const [expandedFolds, setExpandedFolds] = useState<ReadonlySet<number>>(new Set())
   const container = useRef<HTMLDivElement>(null)

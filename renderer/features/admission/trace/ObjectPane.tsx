@@ -15,7 +15,7 @@ const ManifestInput = lazyNamed(async () => (await import('./ManifestInput.tsx')
 interface ObjectPaneProps {
   readonly model: TraceModel
   readonly editor: ManifestEditorState
-  /** Only a kind is selected. */
+  /** True if the user selected a kind to trace, but no object. */
   readonly isKindOnly: boolean
 }
 

@@ -21,7 +21,7 @@ interface StepRowProps {
 /** A collapsed row shows one line, so longer reasons are cut before layout. */
 const maxCollapsedLength = 300
 
-/** One step, as a list item. */
+/** One trace step as a list item. The "differs" chip marks a step that the server's dry run contradicts. */
 export const StepRow = memo(function StepRow({
   compared,
   links,

@@ -18,7 +18,7 @@ import { WorkloadTabs } from './WorkloadTabs.tsx'
 interface TraceResultProps extends RequestProps {
   /** Identifies the traced object. The selection is reset when it changes. */
   readonly subject: string
-  /** Null if the object is read from the cluster. */
+  /** The manifest, or null if the object is read from the cluster. */
   readonly text: string | null
   /** Receives typed and pasted manifests. Absent if the object cannot be replaced. */
   readonly onText?: (text: string) => void

@@ -27,7 +27,7 @@ export function TraceView({ context, question: query }: TraceViewProps) {
   )
   const { discovery, resolved } = request
   const updateQuery = (patch: Partial<AdmissionQuery>, replace = false) => {
-    const next = { ...query, ...patch, isTextAway: false }
+    const next = { ...query, ...patch, isTextAway: false } // Clears the missing-YAML banner.
     const kind = next.object.type === 'stored' ? (next.resource ?? pods) : next.resource
     navigate(addressOf.trace(context, { ...next, resource: kind }), { replace })
   }

@@ -9,7 +9,7 @@ export interface ComparedStep {
   readonly predicted: TraceStep | null
   /** The dry run contradicts the prediction. */
   readonly differs: boolean
-  /** The engine rules evaluated by this webhook. They are indexed after all top-level steps. */
+  /** The Kyverno or Gatekeeper rules that this webhook evaluates. Indexed after all top-level steps. */
   readonly children?: readonly ComparedStep[]
 }
 

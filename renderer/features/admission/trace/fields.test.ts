@@ -10,6 +10,7 @@ const submitted = { apiVersion: 'v1', kind: 'Pod', ...template }
 const sidecar = { name: 'proxy', image: 'proxy:1' }
 const mutated = { ...submitted, spec: { containers: [sidecar, web], initContainers: [sidecar] } }
 const pods = trace({ objects: [submitted, mutated] })
+// The step's policy is named `limits` by default.
 const denial = step({ outcome: 'denied' })
 
 it('extracts field paths from validation errors, before and after a dry run', () => {

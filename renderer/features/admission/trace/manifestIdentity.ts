@@ -1,7 +1,7 @@
 import type { Discovery } from '#shared/ipc/index.ts'
 import { parseApiVersion, type ResourceInfo } from '#shared/kube/index.ts'
 
-/** The identity of the object in a manifest, found without parsing or validating it. */
+/** The identity of the object in a manifest, extracted with regular expressions instead of a YAML parser. */
 export interface ManifestIdentity {
   readonly apiVersion: string
   readonly kind: string

@@ -32,6 +32,7 @@ const pinned = {
   },
 }
 const objects = [submitted, labeled, injected, pinned]
+/** `index` is the trace step. `before` and `after` are indices into `versions`. */
 const changes = [
   { index: 2, before: 0, after: 1 },
   { index: 5, before: 1, after: 2 },

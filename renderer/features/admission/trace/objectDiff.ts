@@ -16,7 +16,7 @@ export interface DiffLine {
 
 type Objects = readonly unknown[]
 
-/** A step of the trace that changed the object, with its index. */
+/** A trace step that changed the object. `before` and `after` are indexes into the object's versions. */
 export interface MutatingStep {
   readonly index: number
   readonly before: number
@@ -106,7 +106,7 @@ function isAbsent(object: unknown): boolean {
   return object === null || object === undefined
 }
 
-/** Converts two columns to a unified diff, with removed lines before added lines. */
+/** Converts a side-by-side diff to a unified diff, with removed lines before added lines. */
 function toUnifiedDiff(
   rows: readonly DiffRow[],
   getAddedBy: (lineNumber: number) => number | null,
@@ -151,7 +151,7 @@ interface LineRange {
 const contextLines = 2
 const minFoldedLines = 4
 
-/** Folds everything except notable lines, their neighbors and parent keys, unless no line is notable. */
+/** Folds all but the `shouldShow` lines, their neighbors and parent keys. Folds nothing if there are none. */
 export function foldLines(
   lines: readonly DiffLine[],
   isNotable: (line: DiffLine, index: number) => boolean = ({ kind }) => kind !== 'same',
@@ -188,8 +188,8 @@ interface LineMark {
 }
 
 /**
- * Returns the marks keyed by index into `lines`, a diff that results in `object`. A missing field marks its
- * closest parent.
+ * Returns the marks keyed by line index. A missing field is marked at its closest parent.
+ * @param object the object that the diff in `lines` results in
  */
 export function getLineMarks(
   lines: readonly DiffLine[],

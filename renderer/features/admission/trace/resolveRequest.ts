@@ -19,7 +19,7 @@ export interface ResolveOptions {
   readonly defaultNamespace: string
 }
 
-/** Completes the request from a URL. The manifest's kind and namespace take precedence. */
+/** Builds a trace request from URL parameters. The manifest's kind and namespace take precedence. */
 export function resolveRequest(
   query: AdmissionQuery,
   { discovery, defaultNamespace }: ResolveOptions,

@@ -31,7 +31,7 @@ const titles: Readonly<Record<GroupId, string | ((count: number) => string)>> = 
   notMatched: count => `${count} did not match`,
 }
 
-/** Groups steps by their effect, the most important first. Each group is in the API server's order. */
+/** Groups steps by effect, most important first, or by phase if the trace has no object (`isKindOnly`). */
 export function groupSteps(steps: readonly ComparedStep[], isKindOnly: boolean): readonly StepGroup[] {
   const groups = Map.groupBy(steps, step => groupOf(step, isKindOnly))
   return Object.entries(titles).flatMap(([id, title]) => {
@@ -42,7 +42,7 @@ export function groupSteps(steps: readonly ComparedStep[], isKindOnly: boolean):
   })
 }
 
-/** Groups an engine's rules. Rules with an effect are expanded, and the others are collapsed. */
+/** Groups a policy engine's rules. Rules with an effect are expanded, and the others are collapsed. */
 export function groupRules(rules: readonly ComparedStep[]): readonly StepGroup[] {
   const groups = groupSteps(rules, false)
   const expandedSteps = groups.filter(({ isFolded }) => !isFolded).flatMap(({ steps }) => steps)

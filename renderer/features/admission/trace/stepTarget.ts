@@ -4,7 +4,6 @@ import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, toResource } from '#shared/kube/index.ts'
 
-/** The context needed to build a step's links. */
 export interface StepLinks {
   readonly context: ContextId
   readonly discovery: Discovery | null
@@ -12,7 +11,7 @@ export interface StepLinks {
   readonly namespace: string
 }
 
-/** Returns the URL of a step's policy and rule, webhook, role, quota, LimitRange or namespace. */
+/** Returns the URL of the policy rule, webhook, role, quota, LimitRange or namespace behind a trace step. */
 export function getStepUrl(step: TraceStep, links: StepLinks): string | undefined {
   const { context } = links
   if (step.origin !== undefined) return addressOf.policies(context, toPolicySelection(step.origin))

@@ -90,7 +90,7 @@ export function describeAccessSource({ access, kind, outcome }: TraceStep): stri
   return outcome === 'unknown' ? 'RBAC rules unavailable' : 'RBAC rules'
 }
 
-/** The step that denies the request, or else the first that may deny it. An observed denial comes first. */
+/** Returns the denying step. Prefers a denial observed on the server, then a predicted or possible one. */
 export function findDenyingStep(steps: readonly TraceStep[]): TraceStep | undefined {
   const denied = steps.filter(step => getStepState(step) === 'denied')
   const observed = denied.find(({ certainty }) => certainty === 'observed')

@@ -29,10 +29,7 @@ interface DryRun extends Pick<DryRunState, 'result' | 'error' | 'isRunning' | 's
   readonly key: string
 }
 
-/**
- * The server dry run of a request. Its result is dropped when the request changes.
- * @param traced the current prediction
- */
+/** The server dry run of a request. Its result is dropped when the request changes. */
 export function useDryRun(
   context: ContextId,
   input: TraceQuery | null,

@@ -12,7 +12,7 @@ export function useManifestEditor(
   onText?: (text: string) => void,
 ) {
   const [isOpen, setEditing] = useState(false)
-  const [focusCount, setFocusCount] = useState(0)
+  const [focusCount, setFocusCount] = useState(0) // Incremented to focus the editor.
   const isEmpty = text?.trim() === ''
   const isEditing = isOpen || isEmpty || view?.state === 'invalid'
   const edit = (open: boolean) => {

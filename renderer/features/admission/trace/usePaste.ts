@@ -6,7 +6,7 @@ export interface PasteTarget {
   readonly onPaste: (text: string) => void
 }
 
-/** Receives text that is pasted while no field has the focus. Disabled if `target` is null. */
+/** Handles text that is pasted outside form fields and dialogs. Disabled if `options` is null. */
 export function usePaste(target: PasteTarget | null): void {
   useEventListener(useIsViewActive() ? document : null, 'paste', event => {
     const text = event.clipboardData?.getData('text/plain') ?? ''
@@ -24,7 +24,7 @@ function isField(target: EventTarget | null): boolean {
   )
 }
 
-/** An empty editor accepts any text. Only a complete object replaces an existing one. */
+/** An empty editor accepts any text. Otherwise the text must contain `apiVersion` and `kind`. */
 export function shouldAcceptPaste(text: string, isEmpty: boolean): boolean {
   if (text.trim() === '') return false
   return isEmpty || (/^\s*"?apiVersion"?\s*:/m.test(text) && /^\s*"?kind"?\s*:/m.test(text))

@@ -14,7 +14,7 @@ export interface TraceState {
   readonly view: TraceView | null
   /** The last trace. It stays while the next one loads, and while the manifest is invalid. */
   readonly traced: CompletedTrace | null
-  /** The request has changed since `traced`. */
+  /** The request has changed since `lastTrace`. */
   readonly isOutdated: boolean
   /** Why the stream ended. */
   readonly error: AppErrorBody | null

@@ -20,7 +20,7 @@ interface Selection {
 
 /**
  * Everything that the trace view shows, and its selection. By default the denying step is expanded.
- * @param subject identifies the traced object; the selection is reset when it changes
+ * @param objectKey identifies the traced object; the selection is reset when it changes
  */
 export function useTraceModel(
   { trace, dryRun, isKindOnly, state, discovery }: RequestState,

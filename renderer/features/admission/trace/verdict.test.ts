@@ -8,6 +8,7 @@ const denial = step({ outcome: 'denied' })
 const possibleDenial = step({ name: 'registries', outcome: 'denied', certainty: 'unknown' })
 const deniedPod = trace({ verdict: 'denied', steps: [denial] })
 const template = step({ phase: 'schema', kind: 'PodTemplate', name: 'a', outcome: 'unknown' })
+/** Formats a verdict as `tone | headline | cause | dependencies`, omitting empty parts. */
 const summarize = ({ tone, headline, cause, dependencies }: Verdict) =>
   [tone, headline, cause && getStepTitle(cause), dependencies.map(getStepTitle).join()]
     .filter(Boolean)

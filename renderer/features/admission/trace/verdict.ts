@@ -44,8 +44,7 @@ export function getVerdict(trace: Trace, subject: string): Verdict {
   const pod = getRequestVerdict(pods, 'Pod')
   if (pods.verdict === 'allowed')
     return { ...(base.tone === 'good' && pod.tone !== 'good' ? pod : base), headline }
-  // The Pod's template step stands for any mutation of the workload, so list the workload's mutating steps
-  // instead.
+  // The template step is a placeholder for the workload's mutating steps, so list those instead.
   const dependencies = pod.dependencies.flatMap(step =>
     step.kind === templateStepKind ? base.dependencies.filter(isMutating) : [step],
   )
@@ -97,10 +96,7 @@ export function getRequestVerdict(trace: Trace, subject: string): Verdict {
   return createVerdict('unknown', `Unknown: depends on ${pluralize(unknownSteps.length, noun)}`)
 }
 
-/**
- * Returns the verdict for a kind without an object: either an unconditional denial or a count of possible
- * matches.
- */
+/** Returns the verdict if no object is given: an unconditional denial or a count of possible matches. */
 export function getKindVerdict(trace: Trace, kind: string): Verdict {
   const base = getRequestVerdict(trace, 'request')
   if (trace.verdict === 'denied') return { ...base, headline: `This request is denied for any ${kind}` }

@@ -21,7 +21,7 @@ export interface LogFeedState extends LogState {
 }
 
 const initialState: LogState = { stats: null, error: null }
-/** The window size to use until the grid has measured its viewport. */
+/** The number of lines to request until the grid has measured its viewport. */
 const initialWindowSize = 120
 
 /**

@@ -9,7 +9,7 @@ export interface GridElements {
   readonly id: string
 }
 
-/** The line height estimate changes only if it is off by more than this fraction. */
+/** The row height estimate changes only if it is off by more than this fraction. */
 const tolerance = 0.25
 
 /** Tracks the grid's dimensions in pixels, and writes them to the DOM only when they change. */

@@ -30,7 +30,7 @@ export class LinePool {
     return row === null ? undefined : this.#linesByElement.get(row)
   }
 
-  /** Adjusts the pool to exactly one line per index in the range. */
+  /** Adjusts the pool to exactly one line per index in the range. `last` is exclusive. */
   setRange({ first, last }: IndexRange, options: LineRenderOptions): void {
     const count = last - first
     const delta = first - this.#firstIndex

@@ -66,6 +66,7 @@ class FakeLogBuffer {
       this.#start = view.window.start + this.#getMatchingSeqs(0, this.firstSeq).length
   }
 
+  /** Appends `count` lines, which evicts the same number of old ones. */
   evict(count: number): void {
     this.firstSeq += count
     this.nextSeq += count

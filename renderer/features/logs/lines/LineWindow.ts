@@ -8,7 +8,7 @@ interface Anchor {
   readonly lineNumber: number
   /** The line's index before the shift. */
   readonly index: number
-  readonly bounds: Bounds
+  readonly bounds: Bounds // The index range that can still contain the line.
   /** The eviction count when `bounds` was computed. The bounds are invalid once it changes. */
   readonly dropped: number
 }

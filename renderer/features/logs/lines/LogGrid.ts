@@ -84,7 +84,6 @@ export class LogGrid {
     this.#lines.releaseAnchor()
   }
 
-  /** Applies the latest React props. */
   update(props: LogGridProps): void {
     const previous = this.#props
     this.#props = props
@@ -237,7 +236,7 @@ export class LogGrid {
     if (feed.generation !== this.#generation) this.#reset()
     else if (latest === null) this.#paint()
     else if (this.#mode === 'following') {
-      // Skip frames that answer an earlier request and lack the last lines, which would flash blank rows.
+      // A frame for an earlier request may lack the last lines. Skip it, or blank rows would flash.
       const { start, entries, total } = latest.frame
       if (start + entries.length >= total) this.#applyUpdate(this.#lines.replace(latest.frame))
     } else if (!latest.isStale) {
@@ -258,6 +257,7 @@ export class LogGrid {
     this.#paint()
   }
 
+  /** Always returns true, so that `handleKey` can report the key as handled. */
   #transition(event: FollowEvent): true {
     const next = getNextMode(this.#mode, event)
     if (next === this.#mode) return true

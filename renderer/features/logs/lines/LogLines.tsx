@@ -88,7 +88,7 @@ export function LogLines(props: LogLinesProps) {
     }
     grid.current?.handleClick(event.target, event.shiftKey)
     const opensDetail = event.target.closest(`.${styles.gutter}, [data-cut]`) !== null
-    if (opensDetail && !event.shiftKey) props.onOpen()
+    if (opensDetail && !event.shiftKey) props.onOpen() // `data-cut` marks a truncated line.
   }
   const onContextMenu = (event: MouseEvent) => {
     // Keep the browser's menu if text is selected, so that the user can copy it.

@@ -22,10 +22,7 @@ export interface LineHighlights {
   readonly clearedLabel: string | null
 }
 
-/**
- * A reusable DOM row for one log line. Its nodes are created once and updated only when their content
- * changes.
- */
+/** A reusable DOM row for one log line. Its nodes are updated only when their content changes. */
 export class PaintedLine {
   readonly element = createCell('line', 'row')
   readonly #time = createCell('time')
@@ -36,6 +33,7 @@ export class PaintedLine {
   readonly #note = createCell('note')
   readonly #options: LineRenderOptions
   #entry: LogEntry | undefined
+  /** `mark` is a notice between log lines. Empty until the first render. */
   #layout: 'line' | 'fields' | 'mark' | 'blank' | '' = ''
   #index = -1
   #className = ''

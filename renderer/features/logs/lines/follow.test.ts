@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type FollowEvent, type FollowMode, getNextMode } from './follow.ts'
 
+// In `reading` mode, the user has scrolled away from the end (`leftEnd`), so the view does not auto-scroll.
 describe('getNextMode', () => {
   it.each<[string, FollowMode, readonly FollowEvent[], FollowMode]>([
     ['stops following when the user scrolls up', 'following', ['leftEnd'], 'reading'],

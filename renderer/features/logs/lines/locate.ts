@@ -1,4 +1,4 @@
-/** A window of numbered log entries. */
+/** A contiguous range of log entries. `seq` is an entry's line number. */
 export interface NumberedWindow {
   /** The index of the first entry. */
   readonly start: number
@@ -28,7 +28,7 @@ export const initialBounds: Bounds = { low: 0, high: Number.MAX_SAFE_INTEGER, st
 const maxInterpolationSteps = 4
 
 /**
- * Finds the index of a line number, or of the next line if that one is gone. Evictions and filter changes
+ * Finds the index of a line number, or of the next line if that one is gone. Trimming and filter changes
  * shift indexes, but line numbers are stable.
  */
 export function locate(

@@ -1,10 +1,10 @@
-/** Entries from `first` to `last` (exclusive). */
+/** Line indexes from `first` (inclusive) to `last` (exclusive). */
 export interface IndexRange {
   readonly first: number
   readonly last: number
 }
 
-/** The lines to request from the main process. `end` follows new lines. */
+/** The lines to request from the main process. With `start: 'end'`, the window follows new lines. */
 export interface LogWindow {
   readonly start: number | 'end'
   readonly count: number
@@ -33,7 +33,7 @@ function countVisibleLines(viewport: number, rowHeight: number): number {
   return Math.ceil(viewport / rowHeight) + 1
 }
 
-/** Returns the window to request while following. */
+/** Returns the window to request while following the log. */
 export function getWindowAtEnd(viewport: number, rowHeight: number): LogWindow {
   return {
     start: 'end',

@@ -10,14 +10,14 @@ export interface TextRange {
 /** A run of text with one style. Invisible characters are replaced with markers. */
 export interface Segment {
   readonly text: string
-  /** For example `color3`, `background4`, `bold`, `italic`, `underlined`, `dim` or `hit`. */
+  /** For example `color3`, `background4`, `bold`, `italic`, `underlined`, `dim` or `hit` (a search match). */
   readonly classes: readonly string[]
 }
 
 /**
  * Splits a line wherever its style changes.
  * @param spans consecutive styled spans, from the start of the text
- * @param hits sorted, non-overlapping search matches
+ * @param matches sorted, non-overlapping search matches
  */
 export function splitSegments(
   text: string,

@@ -5,7 +5,6 @@ import type { LineMenuTarget } from '../lines/LogLines.tsx'
 import type { LogViewerProps } from '../props.ts'
 import type { FieldTerm, LogActions } from '../useLogActions.ts'
 
-/** The target of the menu: a log line or a column header. */
 export type MenuTarget =
   | LineMenuTarget
   | { readonly column: string; readonly position: LineMenuTarget['position'] }
@@ -29,7 +28,7 @@ function getLineEntries({ entry, column }: LineMenuTarget, viewer: LogViewerProp
     { id: 'detail', label: 'Line details', keys: 'Enter', run: actions.openDetail },
   ]
   if (entry.type === 'mark') return commonEntries
-  const keys = column === null ? params.looks.columns : [column]
+  const keys = column === null ? params.looks.columns : [column] // `looks` holds the display options.
   return [
     ...commonEntries,
     ...keys.flatMap(key => getFieldEntries(entry, key, actions)),
@@ -53,7 +52,7 @@ const maxTermLength = 2000
 /** Longer values are truncated in menu labels. */
 const maxLabelLength = 40
 
-/** Returns the filter terms to offer for a field value. A term's `how` is its comparison operator. */
+/** Returns the filter terms to offer for a field value. */
 export function suggestTerms(
   key: string,
   value: string,

@@ -108,7 +108,7 @@ function describeContextLines(lines: number): string {
 }
 
 function Search({ params, logs, onChange, actions }: LogViewerProps) {
-  const { looks: display } = params
+  const { looks: display } = params // `looks` is the released name of the display options.
   const { search } = display
   const setSearch = (patch: Partial<typeof search>) =>
     onChange({ looks: { ...display, search: { ...search, ...patch } } })
@@ -178,7 +178,7 @@ interface InlineToggleProps {
   readonly children: React.ReactNode
 }
 
-/** A small toggle button inside a text field. */
+/** A small button inside a text field. It is a toggle if `isOn` is set. */
 function InlineToggle({ label, isOn, onPress, children }: InlineToggleProps) {
   return (
     <span className={styles.flag}>

@@ -18,7 +18,7 @@ const operators = [
   { id: 'exists', label: 'exists' },
 ] as const
 
-/** An editable filter condition on a JSON field. */
+/** An editable filter term: a condition on a JSON field. */
 export function TermChip({ term, onChange, onRemove }: TermChipProps) {
   const text = formatTerm(term)
   return (
@@ -40,7 +40,7 @@ export function TermChip({ term, onChange, onRemove }: TermChipProps) {
   )
 }
 
-/** Formats a condition, such as `level is error`. */
+/** Formats a term, such as `level is error`. */
 export function formatTerm({ key, how: operator, value }: FieldTerm): string {
   const operatorLabel = operators.find(({ id }) => id === operator)?.label ?? operator
   return operator === 'exists'

@@ -13,7 +13,7 @@ const maxAutoExpanded = 3
 /** The number of unhealthy contexts named in the summary line. */
 const maxInlineContexts = 4
 
-/** Summarizes the status of each context in a merged list, with expandable details. */
+/** Summarizes the status of each context in a multi-context list, with expandable details. */
 export function SourceStrip({ params, snapshot, plural, query, onChange, contextDisplay }: ListModel) {
   const list = useContextList()
   const sessions = useSessions()

@@ -8,7 +8,7 @@ import type { ContextDisplay } from './useContextDisplay.ts'
 import type { ListUsage } from './useListUsage.ts'
 import type { YamlCopyController } from './useYamlCopy.ts'
 
-/** The state of a resource list, which its toolbar, table and details pane share. */
+/** The state of a resource list, shared by its toolbar, table and inspector (the row details pane). */
 export interface ListModel {
   readonly context: ContextId
   readonly resource: Resource

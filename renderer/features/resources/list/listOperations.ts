@@ -29,7 +29,7 @@ export function getListOperations(
 }
 
 /**
- * Returns the deletecollection action, unless the list is merged or the kind does not support it.
+ * Returns no action if the list is empty or spans several contexts, or the kind lacks deletecollection.
  * @param row any row; its namespace is the default if the list spans several namespaces
  */
 function getDeleteCollectionActions(

@@ -4,7 +4,6 @@ import { changeSettings, currentSettings, useSettings } from '#renderer/platform
 import type { ListQuery } from '#renderer/routing/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 
-/** The column preferences for a kind. */
 export interface ColumnPreferences {
   readonly isWide: boolean
   readonly hidden: readonly string[]

@@ -65,12 +65,12 @@ function buildActions(list: ListModel): readonly ListAction[] {
   ]
 }
 
-/** Returns the container actions, such as logs and shell, that are available for a row. */
+/** Returns the stream actions, such as logs and shell, that are available for a row. */
 export function getRowStreamActions(row: Row, refOf: (row: Row) => ObjectRef): readonly StreamAction[] {
   return filterAvailableActions(getAllStreamActions(row, refOf), findContextEntry(row.context))
 }
 
-/** Runs the edit or container action bound to a command. */
+/** Runs the edit or stream action bound to a command. */
 export function runRowCommand(command: string, row: Row | undefined, refOf: (row: Row) => ObjectRef): void {
   if (row === undefined) return
   if (command === 'edit') editObject(row.context, refOf(row))

@@ -25,7 +25,7 @@ export function usePublishListStats(context: ContextId, resource: Resource, snap
   useEffect(() => () => publishListStats(key, null), [key])
 }
 
-/** A merged list is partially live if some, but not all, of its sources are live. */
+/** A list that spans several contexts is `partial` if some, but not all, of its watches are live. */
 export function getMergedLiveness(sources: readonly SourceStatus[]): Liveness {
   const isMerged = new Set(sources.map(({ context }) => context)).size > 1
   const live = sources.filter(({ status }) => status.phase === 'live')

@@ -99,10 +99,7 @@ export function MapDetails({
   )
 }
 
-/**
- * Renders after a delay, so that evaluating admission rules does not slow down the first paint or keyboard
- * navigation.
- */
+/** Renders after 300 ms, so that evaluating admission does not delay the first paint or arrow keys. */
 const Admission = memo(function Admission(props: ObjectProps): ReactNode {
   return useDelay(300) && <ObjectAdmission {...props} />
 }, isEqual)

@@ -21,7 +21,7 @@ import { useSelection } from './useSelection.ts'
 interface MapPaneProps extends Pick<MapActionContext, 'context' | 'getGroupUrl'> {
   readonly scope: MapScope
   readonly filter: MapFilter
-  /** The name of exported images. */
+  /** The file name for exported images. */
   readonly fileName: string
   readonly toolbar?: ReactNode
   /** Shown if the loaded map is empty. */

@@ -12,7 +12,7 @@ import type { MapFilter } from './useMap.ts'
 interface MapViewProps extends ContextProps {
   /** Null for the context's namespace. Empty for all namespaces. */
   readonly namespace: string | null
-  /** The ID of the group to show alone. Empty for all groups. */
+  /** The ID of the only application group to show. Empty for all groups. */
   readonly group: string
 }
 
@@ -22,7 +22,7 @@ const groupings = [
   { id: 'namespace', label: 'Namespace' },
 ]
 
-/** The map of a namespace or of the whole cluster. */
+/** A graph of the objects in a namespace, or in the whole cluster, and their relationships. */
 export function MapView({ context, namespace: urlNamespace, group }: MapViewProps): ReactNode {
   const entry = useContextEntry(context)
   const namespace = urlNamespace ?? (entry?.origin === 'kubeconfig' ? entry.namespace : '')

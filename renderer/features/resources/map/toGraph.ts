@@ -27,7 +27,7 @@ export function indexItems(map: ResourceMap | null): ReadonlyMap<string, MapItem
   return items
 }
 
-/** @param namespace the namespace of the map, which is empty for the cluster and null for an object */
+/** @param namespace empty for a cluster-wide map, and null for the map of a single object */
 export function toGraph(
   map: ResourceMap,
   options: MapOptions,
@@ -67,7 +67,7 @@ export function toGraph(
     })
 }
 
-/** Edges to a Gateway, class or TLS Secret are hidden above this count to keep the graph compact. */
+/** Edges to a shared Gateway, class (such as an IngressClass) or TLS Secret are hidden above this count. */
 const maxEdgesToHub = 3
 
 /** Hides edges to shared objects, which would otherwise connect unrelated workloads. */

@@ -11,7 +11,7 @@ interface Selection {
    * objects: expanding it selects its first member, and collapsing it selects the stack.
    */
   readonly setFallback: (group: string, stack: string) => void
-  /** Whether the map has been complete at least once for this key. */
+  /** Whether the map has finished loading at least once for `mapKey`. */
   readonly isLoaded: boolean
 }
 
@@ -22,10 +22,7 @@ interface State {
   readonly fallback?: { readonly group: string; readonly stack: string }
 }
 
-/**
- * Tracks the selected map item. On load, selects the first search match, or else the object that the map is
- * about, or else a failing node.
- */
+/** Tracks the selection. Initially it is the first search match, the focused object or a failing node. */
 export function useSelection(
   items: ReadonlyMap<string, MapItem>,
   key: string,

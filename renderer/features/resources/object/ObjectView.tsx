@@ -96,7 +96,7 @@ function TabContent({ tab, state }: { readonly tab: ObjectTab; readonly state: O
       return <SummaryWithMap />
     case 'yaml':
       return <YamlTab />
-    case 'tree':
+    case 'tree': // The Map tab's ID in URLs.
       return <MapTab />
     case 'admission':
       return <Admission context={context} objectRef={ref} />

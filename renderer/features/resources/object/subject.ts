@@ -22,7 +22,7 @@ export function useSubject(): Subject {
   return subject
 }
 
-/** Finds a kind in discovery, preferring the server's preferred version. */
+/** Finds a kind in discovery, in the server's preferred version if possible. */
 function findKind(discovery: Discovery | null, { group, kind }: KindName): ResourceInfo | null {
   const matches = discovery?.resources.filter(info => info.group === group && info.kind === kind) ?? []
   return matches.find(info => info.preferred) ?? matches[0] ?? null

@@ -39,7 +39,7 @@ export function readConfig(source: EngineObjects): KubeObject | null | undefined
   return configs === null ? null : configs.find(item => identityOf(item).name === 'config')
 }
 
-/** The excluded namespaces of each entry of `spec.match`. */
+/** The namespaces that each `spec.match` entry excludes from a Gatekeeper process, such as `audit`. */
 const getExcludedNamespaces = (
   config: KubeObject | undefined,
   process: string,
@@ -95,10 +95,7 @@ interface Tree {
   [key: string]: Tree | KubeObject
 }
 
-/**
- * Builds `data.inventory` from the kinds that Gatekeeper replicates. In tests, includes every supplied
- * object.
- */
+/** Builds `data.inventory` from the replicated kinds, or from all non-Gatekeeper kinds if `isOffline`. */
 export function readInventory(
   source: EngineObjects,
   isOffline: boolean,

@@ -46,6 +46,7 @@ const config = (spec: object): KubeObject =>
 
 test.each<[string, unknown, unknown]>([
   ['kinds', [{ apiGroups: ['*'], kinds: ['Pod'] }], [{ apiGroups: ['apps'], kinds: ['Pod'] }]],
+  // An unknown scope matches everything.
   ['scope', 'misspelled', 'Cluster'],
   ['namespaces', ['sh*'], ['s*p']],
   ['excludedNamespaces', ['lab'], ['*op']],
@@ -139,8 +140,8 @@ test('emits a Rego query with the replicated data and uses its result', () => {
   expect(evaluate(objects, createRequest(pod()), withResult)).toMatchObject([
     { outcome: 'fail', messages: ['missing team'] },
   ])
-  expect(
-    evaluate(objects, createRequest(createObject('v1', 'Secret', 's')), withResult)[0]?.reason,
+  // Secret values are hidden, so the query cannot run.
+  expect(evaluate(objects, createRequest(createObject('v1', 'Secret', 's')), withResult)[0]?.reason,
   ).toContain('hidden')
 })
 

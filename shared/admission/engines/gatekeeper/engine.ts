@@ -243,7 +243,7 @@ const toMutatorPolicy = memoizeByObject((mutator: EngineResource): EnginePolicy 
   }
 })
 
-/** Source: gatekeeper, pkg/webhook/policy.go. */
+/** Builds the webhook's admission response. Source: gatekeeper, pkg/webhook/policy.go. */
 const respond: PolicyEngine['respond'] = results => {
   const getMessages = (action: EngineAction): readonly string[] =>
     results

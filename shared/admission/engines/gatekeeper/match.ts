@@ -60,7 +60,7 @@ export function appliesTo(entries: unknown, { group, version, kind }: GroupVersi
   )
 }
 
-/** The namespace criteria. Cluster-scoped objects pass all of them. */
+/** The matcher returns null on a match, or else the reason. Cluster-scoped objects always match. */
 export function createNamespaceMatcher(match: Fields): Matcher {
   const [included, excluded] = [stringsOf(match.namespaces), stringsOf(match.excludedNamespaces)]
   const selector = readSelector(match.namespaceSelector)

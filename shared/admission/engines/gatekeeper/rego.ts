@@ -1,4 +1,4 @@
-/** Builds opa queries for a Rego template and interprets their results. */
+/** Builds OPA queries for a Rego template and interprets their results. */
 
 import { findRequestNamespace, toRequestAttributes } from '#shared/admission/evaluation/evaluationContext.ts'
 import { hiddenText } from '#shared/admission/evaluation/redaction.ts'

@@ -92,7 +92,7 @@ const parseConfig = memoizeByObject(({ object }: { readonly object: KubeObject }
       return { text, kind: parseKind(kind), namespace, name }
     },
   )
-  // Cached because every rule tests the same subject.
+  // Cached because every rule tests the same request.
   const cache = new WeakMap<MatchSubject, Mismatch | null>()
   const findExclusion: Matcher = subject => {
     const { request, namespace, isNamespace } = subject

@@ -113,6 +113,7 @@ describe('legacy matching', () => {
   })
 
   test('matches subjects and bound roles', () => {
+    // Test requests are made by the user `ada`.
     const subjects = [{ kind: 'User', name: 'ada' }]
     const binding = createObject('rbac.authorization.k8s.io/v1', 'ClusterRoleBinding', 'b', {
       subjects,

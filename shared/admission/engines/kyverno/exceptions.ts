@@ -1,4 +1,4 @@
-/** PolicyExceptions of both API groups. */
+/** Kyverno PolicyExceptions, in the legacy `kyverno.io` group and in `policies.kyverno.io`. */
 import { at, fieldsOf, isSet, listAt, matchesName, stringsOf, textAt, timeAt } from '#shared/kube/index.ts'
 import type { EngineContext, EngineException, EngineResource, Outcome } from '../model.ts'
 import { memoizeByObject, notEvaluated } from '../outcomes.ts'

@@ -1,4 +1,4 @@
-/** ClusterPolicy, Policy and the cleanup policies. Only `validate.cel` is evaluated. */
+/** Reads Kyverno's ClusterPolicy, Policy and cleanup policies. Only `validate.cel` is evaluated. */
 
 import { operations, type Rule } from '#shared/admission/model/rules.ts'
 import { once } from '#shared/async/index.ts'

@@ -1,4 +1,4 @@
-/** Fields that Kyverno's legacy and CEL kinds share. */
+/** Reads the fields shared by Kyverno's legacy (kyverno.io) and CEL (policies.kyverno.io) policy kinds. */
 
 import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'

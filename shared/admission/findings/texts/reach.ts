@@ -1,6 +1,6 @@
 import type { CheckText } from './text.ts'
 
-/** Text for the availability, rule and selector checks. */
+/** Text for the availability, rule and selector checks. The keys are public, stable finding IDs. */
 export const reachTexts = {
   'webhook-deadlock': {
     severity: 'high',

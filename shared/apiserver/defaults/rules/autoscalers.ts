@@ -22,8 +22,8 @@ import {
 } from './rule.ts'
 
 /**
- * Converts HPAs between autoscaling/v1 and v2, which matches the server's internal type. v1 stores the fields
- * that it lacks in annotations.
+ * Converts HPAs between autoscaling/v1 and v2. v2 has the same fields as the API server's internal type. v1
+ * stores the v2-only fields in annotations.
  */
 
 const annotation = (name: string): string => `autoscaling.alpha.kubernetes.io/${name}`

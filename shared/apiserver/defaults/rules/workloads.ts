@@ -27,7 +27,7 @@ const rollingUpdateRule = (defaults: Readonly<Record<string, string | number>>):
     const isRolling = fields.type === 'RollingUpdate'
     const update = isRolling ? ensureChild(fields, 'rollingUpdate') : getChild(fields, 'rollingUpdate')
     if (update === undefined) return
-    // These are not pointers in the internal type, so they become 0 with other strategies.
+    // These are not pointers in the API server's Go type, so they become 0 with other strategies.
     for (const [name, value] of Object.entries(defaults)) setDefault(update, name, isRolling ? value : 0)
   },
 })
@@ -44,7 +44,7 @@ const statefulSetUpdate: Rule = {
   },
 }
 
-/** Normalizes an annotation that the internal type stores as an int64. */
+/** Normalizes an annotation that the API server's internal Go type stores as an int64. */
 function normalizeInt64(annotation: string): string {
   const number = /^[+-]?0{0,99}\d{1,19}$/.test(annotation) ? BigInt(annotation.replace('+', '')) : null
   if (number === null || BigInt.asIntN(64, number) !== number) {

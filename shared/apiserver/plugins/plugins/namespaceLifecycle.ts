@@ -7,7 +7,7 @@ const namespaceKind = { group: '', version: 'v1', kind: 'Namespace' }
 const immortalNamespaces: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public'])
 
 /**
- * Denies writes to a missing namespace and creates in a terminating one. Source: apiserver,
+ * Denies writes in a missing namespace, and CREATE requests in a terminating one. Source: apiserver,
  * pkg/admission/plugin/namespace/lifecycle.
  */
 export const namespaceLifecycle: AdmissionPlugin = {

@@ -71,7 +71,7 @@ function validateMirrorPod(run: PluginRun): PluginResult {
     : run.step('passed', 'The mirror Pod references no ServiceAccount or Secret.')
 }
 
-/** Records a step and returns null if the account is missing or unknown. */
+/** If the ServiceAccount does not exist or cannot be read, adds a trace step and returns null. */
 function findServiceAccount(run: PluginRun, accountName: string): JsonObject | null {
   const lookup = findObject(run.cluster, serviceAccountKind, run.request.namespace, accountName)
   if (lookup.state === 'found') return objectOf(lookup.object)

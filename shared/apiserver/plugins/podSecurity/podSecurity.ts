@@ -64,7 +64,7 @@ function validatePodTemplate(run: PluginRun, policy: PodSecurityPolicy, template
   if (errors.length === 0 && audit.level === 'privileged' && warn.level === 'privileged') return run.result
   if (!run.request.isObjectKnown)
     return run.requireObject('the Pod template', `Warnings for ${formatLevel(warn)} depend on`)
-  // Only the template of a replication controller is optional.
+  // Only the template of a ReplicationController is optional.
   return isSet(template) ? evaluate(run, policy, objectOf(template), false) : run.result
 }
 

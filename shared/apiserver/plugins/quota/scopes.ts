@@ -76,7 +76,7 @@ export function isPvcInScope(scope: Scope, pvc: JsonObject): boolean {
   )
 }
 
-/** Matches if any of the names satisfies the operator. */
+/** Evaluates the scope's operator against the object's PriorityClass or VolumeAttributesClass names. */
 function matchesScope({ operator, values }: Scope, names: readonly string[]): boolean {
   switch (operator) {
     case 'Exists':

@@ -251,7 +251,7 @@ function findExceptionProblems(
 }
 
 function referencesRule(exception: EngineException, policy: EnginePolicy): boolean {
-  if (!policy.isDeprecated) return true
+  if (!policy.isDeprecated) return true // Only the deprecated Policy and ClusterPolicy have named rules.
   const names = policy.rules.flatMap(({ name, autogen }) =>
     autogen.length === 0
       ? [name]

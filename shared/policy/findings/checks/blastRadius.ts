@@ -95,8 +95,7 @@ function checkWildcardRules(entry: WebhookEntry): readonly FindingDraft[] {
   ]
 }
 
-// Whether the webhook is limited by opt-in labels or match conditions. Such webhooks are tested only with the
-// probes (sample requests) above.
+/** Whether opt-in labels or match conditions limit which requests the webhook receives. */
 function isNarrowed({ webhook }: WebhookEntry): boolean {
   const isObjectOptIn = webhook.objectSelector.requirements.some(item =>
     ['=', 'In', 'Exists'].includes(item.operator),

@@ -12,7 +12,7 @@ import {
   webhookRef,
 } from '../checkInput.ts'
 
-/** Connectivity checks in addition to those in the webhook inventory. */
+/** Checks each webhook's URL, Service, AdmissionReview versions and serving certificate. */
 export function checkConnectivity(input: CheckInput): readonly FindingDraft[] {
   const paths = groupPathsByService(input)
   return input.webhooks.webhooks.flatMap(entry => [
@@ -40,6 +40,7 @@ function checkUrl(entry: WebhookEntry): readonly FindingDraft[] {
     if (url.fragment !== '') errors.push('clientConfig.url must not contain a fragment (#).')
   }
   const objects = [webhookRef(entry, 'clientConfig.url')]
+  // `address-refused` is the released finding ID for an invalid or loopback URL.
   if (errors.length > 0) return [{ id: 'address-refused', objects, evidence: errors }]
   if (url === null || !/^(localhost$|127\.|\[::1\])/.test(url.host)) return []
   const evidence = [`${url.host} is a loopback address, so each API server replica calls its own host.`]

@@ -11,7 +11,7 @@ import {
   webhookRef,
 } from '../checkInput.ts'
 
-/** Checks for duplicate webhook names and for specs that the API server would reject. */
+/** Checks for duplicate webhook names and for specs that the API server rejects (`declaration-refused`). */
 export function checkDeclarations(input: CheckInput): readonly FindingDraft[] {
   const nameCounts = new Map<string, number>()
   for (const { webhook } of input.webhooks.webhooks) {

@@ -110,7 +110,7 @@ function suggestWebhookFix(
   }
 }
 
-// Returns the Service's port if it has exactly one.
+/** Returns the Service's port if it has exactly one. */
 function findSinglePort(input: CheckInput, entry: WebhookEntry): number | null {
   const target = serviceOf(entry.webhook)
   if (target === null) return null

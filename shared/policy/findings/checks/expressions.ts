@@ -10,6 +10,7 @@ import {
   walkExpr,
 } from '../expressions.ts'
 
+/** A webhook or policy that contains expressions. A policy is active if it has a binding. */
 interface ExpressionOwner {
   readonly name: string
   readonly isActive: boolean
@@ -89,7 +90,6 @@ function checkNamespaceObject(
   return [{ id: 'condition-namespace-object', objects: [owner.getFieldRef(field)], evidence }]
 }
 
-/** The CEL cost of one authorizer check. */
 const authorizerCheckCost = 350_000
 const expressionCostLimit = 1_000_000
 

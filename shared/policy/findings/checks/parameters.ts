@@ -109,8 +109,8 @@ function matchesNewNamespaces(policy: PolicyEntry, { binding }: BindingEntry): b
   )
 }
 
-// Reports a binding that is the only one whose parameters have a given built-in kind. Custom resources are
-// skipped, because the API server keeps their informers running.
+// Reports the only binding that uses a built-in parameter kind, because deleting it stops that kind's
+// informer. The API server keeps the informers of custom resources running.
 function checkSoleBinding(input: CheckInput): readonly FindingDraft[] {
   const isBuiltIn = createBuiltInPredicate(input.sources)
   const bindingsByKind = new Map<string, BindingEntry[]>()

@@ -74,9 +74,7 @@ export function createSimulatedToken(account: KubeObject, request: JsonObject, n
   }
 }
 
-/**
- * Generates a new Job's selector and template labels. Source: kubernetes/pkg/registry/batch/job/strategy.go.
- */
+/** Generates a new Job's selector and labels. Source: kubernetes/pkg/registry/batch/job/strategy.go. */
 export function generateJobSelector(job: JsonObject): JsonObject {
   const spec = objectOf(job.spec)
   if (spec.manualSelector === true) return job

@@ -110,7 +110,7 @@ export class ClusterStateProvider {
   }
 
   #getDocument(path: string): SchemaDocument | null {
-    this.#getDiscovery()
+    this.#getDiscovery() // Clears the cached documents if the CRDs changed.
     const cached = this.#documents.get(path)
     if (cached !== undefined) return cached
     const document = getOpenApiDocument(this.#catalog, path)

@@ -2,7 +2,7 @@ import { fieldsOf, isEqual, type KubeObject } from '#shared/kube/index.ts'
 import { isDeletionComplete } from '../../lifecycle/deletion.ts'
 import type { SnapshotStore, StoredResource } from '../../store/index.ts'
 
-/** Called after each client write. `before` is null for a create, and `after` for a delete. */
+/** Called after each client write. `before` is null for a create, and `after` is null for a delete. */
 export type WriteListener = (
   resource: StoredResource,
   before: KubeObject | null,
@@ -25,7 +25,7 @@ export class StoreWriter {
     return stored
   }
 
-  /** Skips the write if only managedFields timestamps changed, like the API server. */
+  /** Like the API server, skips no-op updates and removes a terminating object once nothing blocks it. */
   update(resource: StoredResource, before: KubeObject, object: KubeObject): KubeObject {
     if (isEqual(toComparable(before), toComparable(object))) return before
     if (isDeletionComplete(object as never, resource)) {

@@ -7,9 +7,7 @@ import type { ServedResource } from '../../catalog/served.ts'
 import { text } from '../../tables/index.ts'
 import { generateJobSelector } from './actions.ts'
 
-/**
- * Built-in resources that track `metadata.generation`. Source: `PrepareForCreate` in kubernetes/pkg/registry.
- */
+/** Built-in resources with `metadata.generation`. Source: `PrepareForCreate` in kubernetes/pkg/registry. */
 const resourcesWithGeneration = new Set([
   ...['/pods', '/replicationcontrollers', 'apiextensions.k8s.io/customresourcedefinitions'],
   ...['daemonsets', 'deployments', 'replicasets', 'statefulsets'].map(name => `apps/${name}`),

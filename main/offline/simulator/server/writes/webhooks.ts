@@ -15,8 +15,8 @@ const resourceByPhase = {
 
 /**
  * Simulates webhook calls. A call fails if the Service or port is missing, no endpoint is ready, or the CA
- * bundle has expired. Otherwise the webhook's script responds, or the request is allowed.
- * @param scripts keyed by webhook name
+ * bundle has expired. Otherwise the webhook's handler responds, or the request is allowed.
+ * @param handlers keyed by webhook name
  * @param now milliseconds since the epoch
  */
 export function createWebhookSimulator(

@@ -25,7 +25,6 @@ export interface WriteRequest {
   /** Content-Type without parameters. */
   readonly mediaType: string
   readonly options: JsonObject
-  /** The field manager. */
   readonly manager: string
   /** For server-side apply: takes ownership of conflicting fields. */
   readonly force: boolean
@@ -93,7 +92,7 @@ export function resolveRequestKind(
   return responseKind.version === '' ? { group, version, kind: responseKind.kind } : responseKind
 }
 
-/** Builds the admission request, without the objects. */
+/** Builds the admission request. The caller fills in `object` and `oldObject`. */
 export function createBaseRequest(
   write: WriteRequest,
   verb: WriteVerb,

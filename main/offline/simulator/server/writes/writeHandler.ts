@@ -71,7 +71,7 @@ export interface WriteHandlerOptions {
   readonly minor: number
   /** Scripted responses by webhook name. Other webhooks allow the request. */
   readonly webhooks: ReadonlyMap<string, WebhookScript>
-  /** Called for each stored write, but not for dry runs. */
+  /** Called for stored writes, except an eviction's update of its PodDisruptionBudget. */
   readonly onWrite?: WriteListener
 }
 
@@ -86,7 +86,7 @@ interface WriteContext {
   readonly kind: GroupVersionKind
   readonly baseRequest: TraceRequest
   readonly cluster: ClusterState
-  /** Compared with `clock.elapsed()`. */
+  /** In milliseconds, on the `clock.elapsed()` scale. */
   readonly deadline: number
   /** Milliseconds since the epoch. */
   readonly now: number
@@ -446,7 +446,7 @@ export class WriteHandler {
     const trace = traceRequest(request, cluster, {
       compiled: this.#compiledPolicies,
       isCancelled: isTimedOut,
-      engines: { hasRealResponses: true },
+      engines: { hasRealResponses: true }, // Use the simulated webhook responses instead of predicting them.
     })
     if (isTimedOut()) throw timeoutError()
     const unknownStep = trace.steps.find(step => step.certainty === 'unknown' && step.isNotReached !== true)

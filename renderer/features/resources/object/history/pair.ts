@@ -20,6 +20,7 @@ export function resolveRevisionPair(
   return before === undefined ? null : { before, after }
 }
 
+/** `revisions` lists changes seen by the watch (`observed`), then rollouts (`stored`), each newest first. */
 function findBaseline(revisions: readonly Revision[], after: Revision): Revision | undefined {
   const index = revisions.indexOf(after)
   const observed = revisions.filter(({ origin }) => origin === 'observed')

@@ -22,7 +22,7 @@ function MaskedValue({ entry }: { readonly entry: DataEntry }) {
       mask: entry.text,
       value: await engine.call('objects.reveal', { context, ref, key: entry.key }),
     })
-  // Hide a revealed value again if it has changed on the server.
+  // The mask changes with the value, so a revealed value is hidden again when the Secret changes.
   if (secret !== null && secret.mask === entry.text)
     return (
       <Base64Value name={entry.key} base64={secret.value}>

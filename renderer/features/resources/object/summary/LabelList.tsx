@@ -10,7 +10,7 @@ interface LabelListProps {
 
 /** Longer values are collapsed. 120 characters is about two lines. */
 const maxCollapsedLength = 120
-/** Repeats the whole object, so it starts hidden. */
+/** This annotation contains the whole object, so its value starts hidden. */
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** Lists labels or annotations, one per line. */

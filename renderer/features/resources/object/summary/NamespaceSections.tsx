@@ -12,7 +12,7 @@ import { summarizeNetworkPolicy } from './networkPolicy.ts'
 import type { Summary } from './summaryFields.ts'
 import { useObjectList } from './useObjectList.ts'
 
-/** Each object that is shown in detail has its own watch. */
+/** Limits the objects per section, because each one opens its own watch. */
 const maxObjects = 8
 
 interface KindSectionProps {

@@ -91,7 +91,6 @@ function rolesOf(node: KubeObject): readonly string[] {
     .map(label => label.slice(rolePrefix.length))
 }
 
-/** Node labels commonly used for scheduling. */
 const topologyLabels = [
   ['Zone', 'topology.kubernetes.io/zone'],
   ['Region', 'topology.kubernetes.io/region'],

@@ -9,14 +9,14 @@ export interface Condition {
   readonly status: string
   readonly reason: string
   readonly message: string
-  /** Milliseconds since the epoch, or null. */
+  /** The last transition or update, in milliseconds since the epoch. */
   readonly since: number | null
   readonly tone: Tone | null
 }
 
 const maxConditions = 100
 
-/** The conditions of an object and of the parts of its status. Failing ones come first, then the newest. */
+/** Returns `status.conditions` and nested conditions. Failing ones come first, then the newest. */
 export function getConditions(object: KubeObject): readonly Condition[] {
   const nested = Object.entries(fieldsOf(object.status)).flatMap(([field, value]) =>
     Array.isArray(value)

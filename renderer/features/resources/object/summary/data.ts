@@ -8,10 +8,7 @@ export interface DataEntry {
   readonly text: string
 }
 
-/**
- * Returns the sorted keys of `data`, `binaryData` and `stringData`. Null for kinds other than ConfigMap and
- * Secret.
- */
+/** The entries of a ConfigMap or Secret, sorted by key. Null for other kinds. */
 export function getDataEntries(object: KubeObject): readonly DataEntry[] | null {
   const isSecret = object.apiVersion === 'v1' && object.kind === 'Secret'
   if (!isSecret && !(object.apiVersion === 'v1' && object.kind === 'ConfigMap')) return null

@@ -44,8 +44,7 @@ export function summarizeArgoApplication(application: KubeObject): Summary {
   const automated = at(spec, 'syncPolicy', 'automated')
   const isAutomated = isSet(automated) && at(automated, 'enabled') !== false
   const options = ['prune', 'selfHeal'].filter(option => at(automated, option) === true)
-  // `referencesOf` returns nothing if the Application deploys to another cluster. Its resources must then not
-  // link to objects in this cluster.
+  // An Application that deploys to another cluster has no references, and its resources must not be linked.
   const isLocal = referencesOf(application).length > 0
   const resources = listAt(status, 'resources').map(resource => {
     const [group = '', kind = '', namespace = '', name = ''] = ['group', 'kind', 'namespace', 'name'].map(

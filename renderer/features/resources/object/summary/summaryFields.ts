@@ -81,7 +81,7 @@ export function formatFileMode(mode: number): string {
   return `${mode} (0${mode.toString(8)})`
 }
 
-/** Builds fields from a map of terms. Terms without any part are left out. */
+/** Builds one field per label, omitting those with no parts. */
 export function toFields(
   terms: Record<string, FieldPart | null | readonly (FieldPart | null)[]>,
 ): readonly Field[] {

@@ -3,7 +3,6 @@ import { getEndTime, type TimelineEntry } from './entries.ts'
 const minute = 60_000
 const hour = 60 * minute
 
-/** Selectable time ranges. Lengths are in milliseconds. */
 export const spans = [
   { id: '15m', label: '15 minutes', length: 15 * minute },
   { id: '1h', label: '1 hour', length: hour },
@@ -13,10 +12,10 @@ export const spans = [
 ] as const
 export type Span = (typeof spans)[number]['id'] | 'all'
 
-/** Clips entries that start just before a span, rather than switching to a much longer span. */
+/** Clips entries that start just before a range, rather than switching to a much longer range. */
 const spanTolerance = 1.1
 
-/** Returns the shortest span that shows all events, or the latest entry if there are no events. */
+/** Returns the shortest range that shows all events, or the latest entry if there are no events. */
 export function getDefaultSpan(entries: readonly TimelineEntry[], now: number): Span {
   const events = entries.filter(({ type }) => type === 'event')
   const [latest] = entries

@@ -17,7 +17,7 @@ export function useObjectMapStream(): StreamState<ResourceMap> {
   })
 }
 
-/** The map of the Summary tab's object, with default options. Null until it is loaded. */
+/** The graph of objects related to the one in the Summary tab. Null until it is loaded. */
 export function useObjectMap(): ResourceMap | null {
   return use(ObjectMapContext).value
 }

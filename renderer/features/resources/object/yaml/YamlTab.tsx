@@ -101,7 +101,7 @@ function useViewer(text: string, options: ViewerOptions, settings: EditorSetting
   return { containerRef, viewer }
 }
 
-/** Shows the type, owners and description of the field under the cursor. */
+/** Shows the type, field managers and description of the field under the cursor. */
 function Note({ note }: { readonly note: FieldNote | null }) {
   if (note === null) return null
   return (

@@ -117,7 +117,7 @@ class BlameMarker extends GutterMarker {
   }
 }
 
-/** The owner of each line's field; the same owner is not repeated on the line below. */
+/** Shows each line's field managers, like `git blame`, unless they are the same as on the previous line. */
 function createBlameGutter({ blameAt }: ViewerOptions): Extension {
   return gutter({
     class: 'blame',
