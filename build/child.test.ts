@@ -33,7 +33,7 @@ it.skipIf(process.platform === 'win32').each([
   ['SIGTERM', "process.on('SIGTERM', () => process.exit(8))", 8],
   ['SIGINT', '', 130],
   ['SIGTERM', '', 143],
-] as const)('forwards %s and propagates the exit code (%s)', async (signal, handler, code) => {
+] as const)('forwards %s to a child with the handler %j and exits with %i', async (signal, handler, code) => {
   const { child, exitCode } = launch(`${handler}\nsetInterval(() => undefined, 1000)\nconsole.log('ready')`)
   await new Promise(resolve => child.stdout.once('data', resolve))
   const start = performance.now()

@@ -35,7 +35,7 @@ it.each([
   ['a glibc installation', ['tool', 'linux-x64-gnu'], 'linux', []],
   ['a musl installation', ['tool', 'linux-x64-musl'], 'linux', []],
   ['a fresh clone', [], 'win32', ['tool', 'win32-x64']],
-  ['an installation by an old Node', ['tool'], 'linux', ['linux-x64-gnu', 'linux-x64-musl']],
+  ['an installation without native packages', ['tool'], 'linux', ['linux-x64-gnu', 'linux-x64-musl']],
   ['an installation for another architecture', ['tool', 'win32-arm64'], 'win32', ['win32-x64']],
 ])('lists what is missing from %s', (_name, installed, platform, missing) => {
   expect(missingPackages(createCheckout(installed), platform, 'x64')).toEqual(missing)

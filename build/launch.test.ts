@@ -19,7 +19,7 @@ afterAll(() => rmSync(root, { recursive: true }))
 
 it.skipIf(process.platform === 'win32').each([
   [
-    'falls back after a crash',
+    'falls back to serve when Electron crashes',
     [],
     "process.kill(process.pid, 'SIGKILL')",
     serveExitCode,
@@ -39,7 +39,7 @@ it.skipIf(process.platform === 'win32').each([
     0,
     /^$/,
   ],
-  ['reports an interruption', [], "process.kill(process.pid, 'SIGTERM')", 143, /^$/],
+  ['exits with 143 when Electron receives SIGTERM', [], "process.kill(process.pid, 'SIGTERM')", 143, /^$/],
   ['runs serve when given serve options', ['--no-open'], '', serveExitCode, /^$/],
 ])('npm start %s', async (_name, args, fakeElectron, code, output) => {
   // Like Electron, Node runs the folder that it is given.
@@ -49,7 +49,7 @@ it.skipIf(process.platform === 'win32').each([
   expect(consoleError.mock.calls.join('\n')).toMatch(output)
 })
 
-it('downloads Electron through the proxy and prints the reason for a failure', async () => {
+it('enables proxy support for the Electron download and prints its error output', async () => {
   writeFileSync(
     join(root, 'install.js'),
     "console.error('proxy', process.env.ELECTRON_GET_USE_PROXY); process.exit(1)",

@@ -9,7 +9,7 @@ it.each([
   ['const wishes = []', 'wishes: use options or request'],
   ['rulesInWords(rules)', 'rulesInWords: use format or describe'],
   ['func openDumps() {', 'openDumps: use snapshot'],
-])('rejects %s', (line, message) => {
+])('reports the retired word in %j', (line, message) => {
   expect(findRetiredWords(line)).toEqual([message])
 })
 
@@ -18,6 +18,6 @@ it.each([
   'const placeholder = replaceAll(toMilliseconds(age), roundToMilli(cpu))',
   'if (canEditInPlace) atLeast(1)',
   'settings.protectedContexts',
-])('accepts %s', line => {
+])('finds no retired word in %j', line => {
   expect(findRetiredWords(line)).toEqual([])
 })

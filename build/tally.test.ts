@@ -36,9 +36,9 @@ it('reports failures as flaky only if their whole file passes when it runs again
     twice: `it('one', ${failsFirst}); it('other', ${failsSecond})`,
   }
   for (const [name, source] of Object.entries(sources)) await writeFile(join(cwd, `${name}.test.js`), source)
-  const run = async (RUN: string) => {
+  const run = async (attempt: string) => {
     const args = ['run', '--globals', '--reporter=json', '--outputFile=report.json']
-    await runPackage('vitest', args, { cwd, quiet: true, env: { RUN } })
+    await runPackage('vitest', args, { cwd, quiet: true, env: { RUN: attempt } })
     return (await readVitestReport(join(cwd, 'report.json'))).toSorted((a, b) => a.name.localeCompare(b.name))
   }
   const first = await run('first')

@@ -15,12 +15,13 @@ it('links the gatehouse command to the CLI launcher', () => {
 })
 
 it.skipIf(process.platform === 'win32').each([
-  ['rpm', '1', false],
-  ['rpm', '0', true],
-  ['deb', 'remove', true],
+  // rpm passes the number of versions that remain installed.
+  ['keeps the link on an rpm upgrade', 'rpm', '1', false],
+  ['removes the link on an rpm uninstall', 'rpm', '0', true],
+  ['removes the link on a deb uninstall', 'deb', 'remove', true],
 ] as const)(
-  'the %s removal script with the argument %s removes the link: %s',
-  (format, argument, removes) => {
+  '%s',
+  (_title, format, argument, removes) => {
     // Stub update-alternatives so that the script exits before it changes anything.
     const script = `update-alternatives() { echo "$1"; exit; }\n${readFileSync(scripts[format].afterRemove, 'utf8')}`
     const { stdout, stderr } = spawnSync('bash', ['-c', script, 'postun', argument], { encoding: 'utf8' })

@@ -19,7 +19,7 @@ it('disables cookie encryption and the update feed for an ad hoc macOS build', (
   expect([electronFuses, publish]).toEqual([{ enableCookieEncryption: false }, undefined])
 })
 
-it.each(['http://example.com', 'releases'])('rejects the feed %s', url => {
+it.each(['http://example.com', 'releases'])('rejects the non-HTTPS update URL %j', url => {
   expect(() => releaseConfiguration('win32', { GATEHOUSE_UPDATE_URL: url }, vi.fn())).toThrow('https://')
 })
 

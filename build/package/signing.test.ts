@@ -2,15 +2,17 @@ import { expect, it } from 'vitest'
 import { getMacSigningOptions } from './signing.ts'
 
 const notarizationEnv = { APPLE_API_KEY: 'k', APPLE_API_KEY_ID: 'i', APPLE_API_ISSUER: 's' }
+const adHocOptions = { identity: '-', hardenedRuntime: false, notarize: false }
+
 it.each([
-  ['linux', {}, {}, ''],
-  ['win32', {}, {}, 'NOT signed'],
-  ['win32', { WIN_CSC_LINK: 'file' }, {}, ''],
-  ['darwin', {}, { identity: '-', hardenedRuntime: false, notarize: false }, 'NOT signed'],
-  ['darwin', { CSC_LINK: '' }, { identity: '-', hardenedRuntime: false, notarize: false }, 'NOT signed'],
-  ['darwin', { CSC_LINK: 'file' }, { notarize: false }, 'NOT notarized'],
-  ['darwin', { CSC_NAME: 'name', ...notarizationEnv }, { notarize: true }, ''],
-] as const)('on %s with %j, returns %j and warns "%s"', (platform, env, expected, warning) => {
+  ['does not warn on Linux', 'linux', {}, {}, ''],
+  ['warns on Windows without a certificate', 'win32', {}, {}, 'NOT signed'],
+  ['does not warn on Windows with a certificate', 'win32', { WIN_CSC_LINK: 'file' }, {}, ''],
+  ['signs ad hoc and warns on macOS without a certificate', 'darwin', {}, adHocOptions, 'NOT signed'],
+  ['treats an empty CSC_LINK as unset', 'darwin', { CSC_LINK: '' }, adHocOptions, 'NOT signed'],
+  ['skips notarization and warns without an API key', 'darwin', { CSC_LINK: 'file' }, { notarize: false }, 'NOT notarized'],
+  ['notarizes with a certificate and an API key', 'darwin', { CSC_NAME: 'name', ...notarizationEnv }, { notarize: true }, ''],
+] as const)('%s', (_title, platform, env, expected, warning) => {
   const warnings: string[] = []
   expect(getMacSigningOptions(platform, env, line => warnings.push(line))).toEqual(expected)
   expect(warnings).toHaveLength(warning === '' ? 0 : 1)

@@ -25,7 +25,7 @@ it.each([
   'trace --as a --as b',
   'trace --dry-run --dry-run none',
   'apply -k a -k b',
-])('rejects %s', line => {
+])('rejects multiple values for a single-value flag: %s', line => {
   expect(() => parse(line)).toThrow(/accepts only one --[a-z-]+, but got: \S+/)
 })
 
@@ -33,7 +33,7 @@ it.each([
   ['apply --context a --context b', { context: 'b' }],
   ['get po -l a -l b -l a', { selector: 'a' }],
   ['--context a findings --context b', { context: 'b' }],
-])('uses the last value of %s and warns', (line, options) => {
+])('warns and uses the last value of a repeated flag: %s', (line, options) => {
   expect(parse(line)).toMatchObject({ options, warnings: [expect.stringContaining('Only the last value')] })
 })
 

@@ -74,12 +74,10 @@ it('carries over the usage of a replaced quota and counts later documents agains
 })
 
 it('exits with 3 under --fail-on-pods if a webhook makes the Pod verdict unknown', async () => {
-  const args = [
-    file('workloads/by-policy'),
-    ['--snapshot', file('offline/injector'), '--assume-complete'],
-  ] as const
-  expect((await trace(...args)).code).toBe(0)
-  expect((await trace(args[0], [...args[1], '--fail-on-pods'])).code).toBe(3)
+  const manifest = file('workloads/by-policy')
+  const flags = ['--snapshot', file('offline/injector'), '--assume-complete']
+  expect((await trace(manifest, flags)).code).toBe(0)
+  expect((await trace(manifest, [...flags, '--fail-on-pods'])).code).toBe(3)
 })
 
 it('does not claim that a Pod without serviceAccountName is denied', async () => {

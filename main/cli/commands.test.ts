@@ -16,7 +16,7 @@ const run = (args: readonly string[]) => runCli(args, { home: folder })
 const start = (args: readonly string[], env: Readonly<Record<string, string>> = {}) =>
   spawnProgram(args, folder, env)
 
-it.each([
+const invalidCommands = [
   ['serve', '--port', '99999'],
   ['serve', '--port', 'abc'],
   ['get', 'svc', 'po/web'],
@@ -30,7 +30,9 @@ it.each([
   ['serve', '--no-open', '--snapshot', '/does/not/exist'],
   ['get'],
   ['nonsense'],
-])('prints an error and exits with 2 for invalid usage (%s %s %s)', async (...args) => {
+]
+
+it.each(invalidCommands.map(args => [args]))('prints a usage error and exits with 2 for %j', async args => {
   const { code, stdout, stderr } = await run(args)
   expect([code, stdout]).toEqual([2, ''])
   expect(stderr).toMatch(/error/)

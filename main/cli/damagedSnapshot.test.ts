@@ -49,7 +49,7 @@ describe('network', () => {
     ['truncated JSON', { 'all.json': truncatedJson }],
     ['truncated YAML', { 'all.yaml': withoutPolicy }],
     ['a file with a syntax error', { 'all.yaml': `${withoutPolicy}kind: List`, 'db.yaml': 'kind: [' }],
-  ])('is incomplete if the denying policy was lost in %s', async (_name, files) => {
+  ])('reports an incomplete verdict if the denying policy cannot be read from %s', async (_name, files) => {
     const { code, stdout, stderr } = await run(command, files)
     expect([code, JSON.parse(stdout).verdict]).toEqual([3, 'incomplete'])
     expect(stderr).toContain('Part of the snapshot could not be read')
@@ -75,7 +75,7 @@ describe.each(['mixed', 'cut.yaml'])('the partly unreadable snapshot %s', name =
     'search shop',
     'tree pod/lost -n shop',
     'tree secret/lost -n shop',
-  ])('makes %s incomplete', async command => {
+  ])('"%s" reports an incomplete result', async command => {
     const { code, stderr } = await runCli([...command.split(' '), '--snapshot', snapshot], {
       home: folder.path,
     })
@@ -91,7 +91,7 @@ it('get succeeds for a named object that loaded', async () => {
 const listWith = (...extra: object[]) =>
   JSON.stringify({ apiVersion: 'v1', items: [...items, ...extra], kind: 'List' })
 
-it('who-can is incomplete if a binding may have been lost', async () => {
+it('who-can is incomplete if the snapshot is truncated inside a RoleBinding', async () => {
   const rbac = 'rbac.authorization.k8s.io/v1'
   const rules = [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }]
   const binding = (kind: string, name: string) =>
@@ -117,7 +117,7 @@ it('who-can is incomplete if a binding may have been lost', async () => {
   })
 })
 
-it('trace does not allow a request if the binding of the denying policy was lost', async () => {
+it('trace does not allow a request if the binding of the denying policy is truncated', async () => {
   const admission = 'admissionregistration.k8s.io/v1'
   const rule = { apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'], operations: ['CREATE'] }
   const binding = (name: string, action: string) =>

@@ -15,7 +15,7 @@ const opa = findOpa('', process.env.PATH ?? '')
 const run = (args: readonly string[], input: string, env = {}) =>
   runCli([...args, '-f', '-', '--context', 'sample'], { home, input, env })
 
-test('audits a draft with an exception, a constraint and a pattern policy', async () => {
+test('audits a draft with a PolicyException, a Gatekeeper constraint and a Kyverno pattern rule', async () => {
   const draft = `apiVersion: policies.kyverno.io/v1
 kind: PolicyException
 metadata: {name: notebook, namespace: labs}

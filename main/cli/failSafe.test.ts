@@ -55,7 +55,7 @@ it('prints every digit of a large revision in a snapshot', async () => {
   )
 })
 
-it('rejects a miscased kind in health -f', async () => {
+it('health -f rejects a kind with the wrong capitalization', async () => {
   expect(await run('health -f -', { ...configMap, kind: 'pod' })).toMatchObject({
     code: 2,
     stderr: expect.stringMatching(/:1:\d+: Kinds are case-sensitive/),
@@ -63,7 +63,7 @@ it('rejects a miscased kind in health -f', async () => {
 })
 
 it.each(['get pods', 'health pods', 'search web'])(
-  'reports each unreadable snapshot file once in %s',
+  '"%s" reports each unreadable snapshot file once',
   async command => {
     const names = ['a.yaml', 'b.yaml', 'c.yaml', 'd.yaml', 'e.yaml']
     mkdirSync(join(home, 'unreadable'), { recursive: true })
@@ -112,7 +112,7 @@ describe.skipIf(process.platform === 'win32')('output errors', () => {
   const failure = { code: 2, stderr: expect.stringContaining('error: Could not write to standard output') }
 
   it.skipIf(!existsSync('/dev/full')).each(['--help', 'get pods -A --watch', 'serve --no-open'])(
-    'fails %s on a full disk',
+    '"gatehouse %s" fails when stdout is on a full disk',
     async args => {
       expect(await shell(`gatehouse ${args} > /dev/full`)).toEqual(failure)
     },
@@ -123,7 +123,7 @@ describe.skipIf(process.platform === 'win32')('output errors', () => {
     expect(readFileSync(join(home, 'help.txt'), 'utf8')).toMatch(/^Usage: /)
   })
 
-  it('reports a file size limit after the settings were saved', async () => {
+  it('fails if a file size limit allows saving the settings but truncates the output', async () => {
     expect(await shell('ulimit -f 16; gatehouse get pods -A -o yaml > pods.yaml')).toEqual(failure)
   })
 

@@ -35,12 +35,12 @@ const run = (...args: readonly string[]) => runCli(['findings', ...args], { home
 
 describe('gatehouse findings', () => {
   it.each([
-    ['--fail-on', 'invalid'],
-    ['-o', 'xml'],
-    ['--snapshot', '/does/not/exist'],
-    ['--snapshot', '/tmp', '--context', 'a'],
-    ['--nonsense'],
-  ])('prints an error and exits with 2 for invalid usage (%s %s %s)', async (...args) => {
+    ['an unknown severity', ['--fail-on', 'invalid']],
+    ['an unknown output format', ['-o', 'xml']],
+    ['a missing snapshot', ['--snapshot', '/does/not/exist']],
+    ['--snapshot with --context', ['--snapshot', '/tmp', '--context', 'a']],
+    ['an unknown flag', ['--nonsense']],
+  ])('prints an error and exits with 2 for %s', async (_name, args) => {
     const { code, stdout, stderr } = await run(...args)
     expect([code, stdout]).toEqual([2, ''])
     expect(stderr).toMatch(/error/)
@@ -113,7 +113,7 @@ describe('gatehouse findings', () => {
   })
 })
 
-it('counts engine findings toward the exit code only with --fail-on-engines', {
+it('counts Kyverno findings toward the exit code only with --fail-on-engines', {
   timeout: 60_000,
 }, async () => {
   const file = join(folder, 'kyverno.yaml')

@@ -41,7 +41,7 @@ describe('health -f', { timeout: 30_000 }, () => {
     })
   })
 
-  it('prints a count, then the unhealthy objects, each on one line without escape sequences', async () => {
+  it('prints a count, then one line per object, unhealthy first and without escape sequences', async () => {
     const { stdout } = await health('-f -', documents(good, bad))
     expect(stdout.trimEnd().split('\n')).toEqual([
       '2 objects: 1 degraded, 1 healthy',
@@ -84,7 +84,7 @@ describe('health on a snapshot', { timeout: 30_000 }, () => {
     ['widgets nope -n a', 1, /error: .*not found/],
     ['gadgets', 2, /no resource type "gadgets"/],
     ['widgets good -A', 2, /Use -n instead of -A/],
-  ])('health %s', async (args, code, output) => {
+  ])('"health %s" exits with code %i', async (args, code, output) => {
     const result = await health(`${args} --snapshot snapshot.yaml`)
     // A slow machine prints a progress line.
     expect(result.stdout + result.stderr.replace(/^Loading .*\n/, '')).toMatch(output)

@@ -29,7 +29,7 @@ test('prints nothing for an unrelated change', async () => {
   expect(await captureOutput(() => noImpact)).toEqual([])
 })
 
-test('prints the first causes and the first gap, each as one escaped line', async () => {
+test('prints the first three causes and the first gap, each as one escaped line', async () => {
   const causes = ['a\nb\u001b[2J', 'c', 'd', 'e'].map(message => ({
     source: 'Policy p',
     message,
@@ -62,6 +62,6 @@ test('reports a failed check without failing the command', async () => {
   expect(await captureOutput(fail)).toEqual(['note: The impact is unknown. The worker stopped.'])
 })
 
-test('does not continue to the prompt after an interrupt', async () => {
+test('rejects with the abort reason after SIGINT', async () => {
   await expect(captureOutput(() => noImpact, AbortSignal.abort('SIGINT'))).rejects.toBe('SIGINT')
 })

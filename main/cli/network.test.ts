@@ -44,7 +44,7 @@ it('lists the allowed connections as JSON', async () => {
   })
 })
 
-it('explains one connection, and exits with 0, 1 or 2', async () => {
+it('explains a connection and exits with 0 if allowed, 1 if denied, or 2 for an invalid port', async () => {
   const results = []
   for (const port of ['5432', '5432/UDP', '70000'])
     results.push(await runOnSnapshot(`--assume-complete ${connectionFlags} ${port}`))
@@ -53,7 +53,7 @@ it('explains one connection, and exits with 0, 1 or 2', async () => {
   expect(results[1]?.stdout).toContain('no rule allows it in shop/NetworkPolicy/db')
 })
 
-it('is incomplete if the snapshot may lack policies, or has policies that are not evaluated', async () => {
+it('exits with 3 (incomplete) if policies may be missing or cannot be evaluated', async () => {
   const cilium =
     '\napiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: {name: l7, namespace: shop}\nspec: {}'
   const partialSnapshotResult = await runOnSnapshot(`${connectionFlags} 5432`)

@@ -22,7 +22,7 @@ it.each([
   ['shop', [], 'No connections are allowed.'],
   ['shpo', [], 'No workloads found in namespace shpo.'],
   ['shop', ['Malformed.'], 'Incomplete. No allowed connections were found.'],
-])('explains an empty list of connections in %s with gaps %j', async (namespace, incomplete, message) => {
+])('explains why no connections are listed (namespace: %s, warnings: %j)', async (namespace, incomplete, message) => {
   const result = { list: [], workloads: [{ namespace: 'shop' }], incomplete }
   vi.mocked(withSource).mockImplementation(async (_options, use) => {
     await use(fakeSource('network.view', { sources: [], result }))

@@ -14,7 +14,7 @@ it.each([
   ['v1', 'Deployment', 'Change the apiVersion to apps/v1.'],
   ['Apps/v1', 'Deployment', 'The apiVersion is invalid.'],
   ['', 'Pod', 'The object has no apiVersion.'],
-])('rejects %s %s', (apiVersion, kind, message) => {
+])('rejects apiVersion %j with kind %j', (apiVersion, kind, message) => {
   expect(validateObjectType(apiVersion, kind, builtIn)?.message).toContain(message)
 })
 
@@ -24,6 +24,6 @@ it.each([
   ['extensions/v1beta1', 'Ingress'],
   ['policy/v1beta1', 'PodSecurityPolicy'],
   ['serving.knative.dev/v1', 'Service'],
-])('accepts %s %s', (apiVersion, kind) => {
+])('accepts apiVersion %j with kind %j', (apiVersion, kind) => {
   expect(validateObjectType(apiVersion, kind, builtIn)).toBeNull()
 })

@@ -31,7 +31,7 @@ async function runArchive(
 }
 
 test.runIf(existsSync(archiveOf('kyverno-policies')))(
-  'agrees with the Kyverno policy library',
+  'matches the Kyverno policy library’s expected results, except for known differences',
   { timeout: 120_000 },
   async () => {
     const results = await runArchive('kyverno-policies', process.env, [
@@ -66,7 +66,7 @@ test.runIf(existsSync(archiveOf('kyverno-policies')))(
 )
 
 test.runIf(existsSync(archiveOf('gatekeeper-library')))(
-  'agrees with the Gatekeeper library',
+  'matches the Gatekeeper library’s expected results, with and without OPA',
   { timeout: 120_000 },
   async () => {
     // With an empty environment, OPA is not found, so Rego cases are undetermined.

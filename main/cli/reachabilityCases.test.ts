@@ -23,7 +23,7 @@ describe('network', () => {
       'does not evaluate ClusterNetworkPolicy (networking.k8s.aws)',
     ],
     ['node', '--from agent --to db --port 5432', 0, 'accepts traffic from its own node'],
-  ])('%s %s exits with %i', async (file, flags, exitCode, text) => {
+  ])('in the %s case, `network %s` exits with %i', async (file, flags, exitCode, text) => {
     const { code, stdout, stderr } = await run(
       `network ${flags}`,
       ...['base', file].map(name => read(`engines/network/${name}.yaml`)),
@@ -31,7 +31,7 @@ describe('network', () => {
     expect([code, stdout + stderr]).toEqual([exitCode, expect.stringContaining(text)])
   })
 
-  it('reports a policy that admits only Pods to a webhook', async () => {
+  it('reports a NetworkPolicy that blocks the API server from reaching a webhook', async () => {
     const files = ['policy', 'webhook'].map(name => read(`incidents/network/${name}.yaml`))
     expect((await run('findings --include network -o json', ...files)).stdout).toContain(
       'network-blocks-webhook',
@@ -39,7 +39,7 @@ describe('network', () => {
   })
 })
 
-describe('get on pods/exec', () => {
+describe('the get permission on pods/exec', () => {
   const snapshotAtVersion = (version: string) =>
     read('engines/access/exec-get.yaml').replace('v1.33.5', version)
 

@@ -5,6 +5,12 @@ import { parseOutput } from './output.ts'
 import { RowPrinter } from './rowPrinter.ts'
 import { readRows } from './rows.ts'
 
+/** Sends the body, and returns true to mark the request as handled. */
+function respond(response: { end(body: string): unknown }, body: string): boolean {
+  response.end(body)
+  return true
+}
+
 async function print(server: ScriptedServer, format: string, name?: string): Promise<string> {
   const api = new TestApi(new TestSession(await server.start()))
   onTestFinished(() => server.stop())
@@ -25,7 +31,7 @@ it('prints name and age when the server has no Table support', async () => {
 it('does not mistake a custom resource for a Table or a list', async () => {
   const server = new ScriptedServer()
   const object = { apiVersion: 'example.com/v1', kind: 'Table', metadata: { name: 'orders' }, items: [] }
-  server.script = (_, response) => response.end(JSON.stringify(object)) !== undefined
+  server.script = (_, response) => respond(response, JSON.stringify(object))
   expect(JSON.parse(await print(server, 'json', 'orders'))).toEqual(object)
 })
 
@@ -39,9 +45,9 @@ const bareTable = (column: string): string =>
 it.each([
   ['table', 'NAME   STATUS\nweb    Running\ndb     Pending\n'],
   ['name', 'pod/web\npod/db\n'],
-])('prints Table rows that have no object as %s', async (format, expected) => {
+])('prints Table rows that have no object (-o %s)', async (format, expected) => {
   const server = new ScriptedServer()
-  server.script = (_, response) => response.end(bareTable('Name')) !== undefined
+  server.script = (_, response) => respond(response, bareTable('Name'))
   expect(await print(server, format)).toBe(expected)
 })
 
@@ -49,9 +55,9 @@ it.each([
   ['table', bareTable('Other')],
   ['yaml', bareTable('Name')],
   ['json', '{"items": [{"metadata": {"name": "a"}}, {}]}'],
-])('fails instead of omitting items that have no name in %s', async (format, body) => {
+])('fails instead of omitting items that have no name (-o %s)', async (format, body) => {
   const server = new ScriptedServer()
-  server.script = (_, response) => response.end(body) !== undefined
+  server.script = (_, response) => respond(response, body)
   await expect(print(server, format)).rejects.toThrow('invalid response')
 })
 
@@ -76,7 +82,7 @@ it.each([
   server.script = (_request, response) => {
     const token = new URL(response.req.url ?? '', 'http://test').searchParams.get('continue') ?? ''
     tokens.push(token)
-    return response.end(pages[token] ?? page('wrong', '')) !== undefined
+    return respond(response, pages[token] ?? page('wrong', ''))
   }
   expect(await print(server, 'name')).toBe('pod/a\npod/b\npod/c\n')
   expect(tokens).toEqual(expected)
@@ -86,7 +92,7 @@ it('fails if a prefetched page fails', async () => {
   const server = new ScriptedServer()
   server.script = (_, response) => {
     if (response.req.url?.includes('continue=')) response.statusCode = 410
-    return response.end(page('a', 'b')) !== undefined
+    return respond(response, page('a', 'b'))
   }
   await expect(print(server, 'name')).rejects.toMatchObject({ body: { status: 410 } })
 })

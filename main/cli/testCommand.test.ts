@@ -54,7 +54,7 @@ const nativeSuite = (objects: readonly unknown[], ...tests: readonly object[]) =
 test.each([
   ['native', nativePolicies],
   ['Kyverno', [kyvernoPolicy]],
-])('tests a %s policy through the whole chain', async (_, objects) => {
+])('tests a %s policy through the full admission chain', async (_, objects) => {
   const cases = [
     [{ expect: { verdict: 'denied', policy: 'team', message: 'Add a team label.' } }, 'passed'],
     [
@@ -170,7 +170,7 @@ test.each([
     ['failed', 'failed', 'failed'],
   ],
   [{ engine: 'Rego', source: { rego: 'package a' } }, 'Pod', ['undetermined', 'undetermined', 'passed']],
-])('runs a gator suite for %j and the kind %s', async (code, kind, expected) => {
+])('runs a gator suite with template code %j and a constraint that matches kind %s', async (code, kind, expected) => {
   const cases = [
     {
       object: 'pod.yaml',
@@ -223,7 +223,7 @@ test.each([
   ],
   ['kind: Suite\ntests: "\n', 2, ''],
   ['', 1, 'The file is empty.'],
-])('reports the line of the malformed suite %j and runs the others', async (text, line, message) => {
+])('reports the error line in a malformed suite and runs the other suites: %j', async (text, line, message) => {
   const report = await run({ ...kyvernoFiles({}), 'suite.yaml': text })
   expect(report.errors).toEqual([
     { file: expect.stringMatching(/suite\.yaml$/), line, message: expect.stringContaining(message) },

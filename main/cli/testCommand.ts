@@ -37,7 +37,8 @@ async function runTests(paths: readonly string[], { output, all }: TestOptions):
     throw new UsageError('The suites contain no tests.')
   for (const { file, line, message } of report.errors)
     console.error(oneLine(`error: ${file}:${line}: ${message}`))
-  console.log({ text: formatTestText, json: formatTestJson, junit: formatTestJunit }[output](report, all))
+  const formatters = { text: formatTestText, json: formatTestJson, junit: formatTestJunit }
+  console.log(formatters[output](report, all))
   const { failed, undetermined } = countOutcomes(report.results)
   if (report.errors.length > 0) throw new ExitError(2)
   if (failed > 0) throw new ExitError(1)

@@ -66,7 +66,7 @@ it('reports a malformed rule', async () => {
   })
 })
 
-it('is incomplete if manifests bind a default role that they do not include', async () => {
+it('exits with 3 if manifests bind a default role that they do not include', async () => {
   const binding = {
     apiVersion: 'rbac.authorization.k8s.io/v1',
     kind: 'RoleBinding',

@@ -84,17 +84,17 @@ test('emits a trace once its dependencies have loaded, then releases its watches
 })
 
 test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
-  'gives a large object the same trace as a small one, with objects sent as JSON text: %s',
+  'traces a %s request the same way for large and small objects',
   async operation => {
     const resource = { group: '', version: 'v1', resource: 'configmaps' }
-    const text = (value: string) =>
+    const configMapYaml = (value: string) =>
       `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: new-config\n  namespace: shop\n  labels: {app: x}\ndata:\n  a: ${value}\n`
     const request = (value: string): Partial<TraceQuery> => ({
       resource,
       operation,
-      object: { type: 'text', text: text(value) },
+      object: { type: 'text', text: configMapYaml(value) },
       // The object does not exist in the cluster, so supply the old version.
-      ...(operation === 'CREATE' ? {} : { old: text(operation === 'UPDATE' ? `${value}-before` : value) }),
+      ...(operation === 'CREATE' ? {} : { old: configMapYaml(operation === 'UPDATE' ? `${value}-before` : value) }),
     })
     const [small, large] = [await runTrace(request('b')), await runTrace(request('b'.repeat(200_000)))]
     if (small.state !== 'traced' || large.state !== 'traced')
@@ -210,8 +210,8 @@ test('traces against a snapshot but rejects a dry run', async () => {
   expect(view.trace.verdict).toMatch(/unknown|incomplete/)
   expect(view.trace.gaps.length).toBeGreaterThan(0)
   expect(view.trace.assumptions.join(' ')).toContain('A snapshot has no current user')
-  const check = engine.handlers['admission.check']({ context: snapshot, query: traceQuery() }, signal)
-  await expect(check).rejects.toSatisfy(error => isAppError(error) && error.body.reason === 'NoDryRun')
+  const dryRun = engine.handlers['admission.check']({ context: snapshot, query: traceQuery() }, signal)
+  await expect(dryRun).rejects.toSatisfy(error => isAppError(error) && error.body.reason === 'NoDryRun')
 })
 
 const isAuditDone = ({ state }: AuditView): boolean => state !== 'reading' && state !== 'running'
@@ -227,9 +227,10 @@ test('audits the cluster, exports the findings and releases its resources', asyn
   const openCountBefore = engine.watches.openCount
   let close: () => void = () => undefined
   const view = await firstValue(notify => {
-    const state = openAudit({}, notify)
-    close = () => state.close()
-    return { ...state, close: () => undefined }
+    const stream = openAudit({}, notify)
+    // Keep the stream open, because closing it discards the results that the export needs.
+    close = () => stream.close()
+    return { ...stream, close: () => undefined }
   }, isAuditDone)
   expect(view.error).toBeUndefined()
   expect(view).toMatchObject({ state: 'done' })

@@ -23,11 +23,12 @@ const policy = (app: string) =>
 const nodeNames = ({ groups }: Awaited<ReturnType<typeof namespaceMap>>) =>
   groups.flatMap(({ nodes }) => nodes.map(({ kind, title }) => `${kind}/${title}`))
 
-describe('workload cards', () => {
-  it('collapse Pods, Services, configuration and policies until expanded or matched by a search', async () => {
+// A card is a single map node that stands for a workload and its related objects.
+describe('workload cards in the namespace map', () => {
+  it('collapses Pods, Services, configuration and policies until expanded or matched by a search', async () => {
     const context = await open([
       ...deployment('web', [running, running], { spec: podSpecWithEnvFrom('settings') }),
-      ...[service('front', 'web'), policy('web'), object('ConfigMap/settings')],
+      service('front', 'web'), policy('web'), object('ConfigMap/settings'),
       object('ReplicaSet/web-0', { owner: 'Deployment/web', spec: { replicas: 0 }, status: { replicas: 0 } }),
       object('Ingress/site', { spec: { defaultBackend: { service: { name: 'front' } } } }),
     ])
@@ -42,7 +43,7 @@ describe('workload cards', () => {
     )
   })
 
-  it('show the cause of a problem, and do not link workloads through shared objects', async () => {
+  it('shows the cause of a problem, and does not link workloads through shared objects', async () => {
     const context = await open([
       ...deployment('a', [running], { spec: podSpecWithEnvFrom('shared', 'missing') }),
       ...deployment('b', [crashing], { spec: podSpecWithEnvFrom('shared') }),
@@ -54,11 +55,11 @@ describe('workload cards', () => {
     ])
   })
 
-  it('show a NetworkPolicy once if it blocks an Ingress', async () => {
+  it('shows a NetworkPolicy once if it blocks an Ingress', async () => {
     const backend = { service: { name: 'web', port: { number: 80 } } }
     const context = await open([
       ...deployment('web', [running]),
-      ...[service('web', 'web', { ports: [{ port: 80 }] }), policy('web')],
+      service('web', 'web', { ports: [{ port: 80 }] }), policy('web'),
       object('Ingress/site', { spec: { defaultBackend: backend } }),
     ])
     expect(edges(await namespaceMap(context))).toEqual([
@@ -67,7 +68,7 @@ describe('workload cards', () => {
     ])
   })
 
-  it('keep the TLS Secret of an Ingress, even if a workload reads it', async () => {
+  it('shows the TLS Secret of an Ingress, even if a workload reads it', async () => {
     const spec = podSpec({ containers: [{ name: 'app', envFrom: [{ secretRef: { name: 'tls' } }] }] })
     const ingress = object('Ingress/site', { spec: { tls: [{ secretName: 'tls' }] } })
     const context = await open([...deployment('web', [running], { spec }), object('Secret/tls'), ingress])
@@ -83,14 +84,14 @@ describe('workload cards', () => {
         { ...service('web', 'web', { type: 'LoadBalancer' }), status: { loadBalancer: {} } },
       ],
     ],
-  ])('are marked if a collapsed object is %s', async (state, items) => {
+  ])('reports the %s health of a collapsed object on its card', async (state, items) => {
     expect(node(await namespaceMap(await open(items)), 'Deployment', 'web')?.descendantHealth).toBe(state)
   })
 
   it.each([
     [60, 1, 60],
     [61, 61, 0],
-  ])('split %i components into %i groups', async (count, groups, cards) => {
+  ])('draws %i unrelated workloads as %i group(s) with %i visible cards', async (count, groups, cards) => {
     const apps = Array.from({ length: count }, (_, index) => `app${index}`)
     const map = await namespaceMap(
       await open(apps.flatMap(app => [...deployment(app, [running]), service(app), policy(app)])),
@@ -108,7 +109,7 @@ it('marks the Service of a failing workload as affected, but not its NetworkPoli
   ])
 })
 
-it('merges application instances into uniquely titled groups and still resolves their old IDs', async () => {
+it('merges application instances into uniquely titled groups and still resolves per-instance group IDs', async () => {
   const instance = (name: string) => ({
     labels: { 'app.kubernetes.io/instance': name, 'app.kubernetes.io/part-of': 'metrics' },
   })

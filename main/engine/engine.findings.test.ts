@@ -59,7 +59,7 @@ function object(apiVersion: string, kind: string, name: string, rest: object, na
 }
 
 /** A webhook whose Pod mounts `servingCert`, and a policy whose expression fails on an existing ConfigMap. */
-function clusterYaml(servingCert: string, secretKind = 'Secret'): string {
+function clusterYaml(servingCert: string): string {
   const clientConfig = {
     service: { namespace: 'acme', name: 'hook', port: 443, path: '/x' },
     caBundle: base64(ca.pair.cert),
@@ -105,7 +105,7 @@ function clusterYaml(servingCert: string, secretKind = 'Secret'): string {
     ),
     object(
       'v1',
-      secretKind,
+      'Secret',
       'tls',
       { type: 'kubernetes.io/tls', data: { 'tls.crt': base64(servingCert), 'tls.key': base64('key') } },
       'acme',
@@ -163,7 +163,7 @@ describe('findings in a snapshot', () => {
 
   it('reports expressions that fail on existing objects', async () => {
     const view = await waitForFindings(
-      await addSnapshot('trials', clusterYaml(ca.issue('DNS:hook.acme.svc').cert)),
+      await addSnapshot('failing-expression', clusterYaml(ca.issue('DNS:hook.acme.svc').cert)),
     )
     const [finding] = view.findings.filter(({ id }) => id === 'expression-fails')
     expect(finding?.evidence.join()).toContain('no such key: data')
@@ -180,7 +180,7 @@ describe('findings in a snapshot', () => {
       .replace('  uid: Namespace-acme', '$&\n  labels: {team: acme}')
     const view = await waitForFindings(
       await addSnapshot(
-        'narrow',
+        'namespace-selector',
         [
           scopedYaml,
           ...[object('v1', 'Namespace', 'a', {}), ...otherConfigMaps].map(item => stringify(item)),

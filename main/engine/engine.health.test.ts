@@ -27,7 +27,7 @@ it('reports a Pod as completed only in phase Succeeded', () => {
   ])
 })
 
-it('reports the same Pod health in a list', async () => {
+it('reports the same Pod health in table rows as healthOf does', async () => {
   const home = mkdtempSync(join(tmpdir(), 'health-'))
   const engine = await createEngine({ host: 'serve', version: '0', env: { HOME: home } })
   onTestFinished(() => engine.close().then(() => rmSync(home, { recursive: true })))

@@ -146,7 +146,7 @@ describe('the sample cluster', () => {
   it.each([
     ['catalog', 'Go-style JSON', /^\{"level":"(?:info|warn|error)"/],
     ['search', 'Java', /^\S+ \S+\s+(?:INFO|WARN|ERROR) 1 --- \[search\]|^java|^\t|^Caused by/],
-  ])('%s writes %s', async (name, _format, pattern) => {
+  ])('the %s Pods write %s logs', async (name, _format, pattern) => {
     const { until } = follow(sampleEntry.id, selectorTarget('shop', `app.kubernetes.io/name=${name}`))
     const frame = await until(({ bufferedCount }) => bufferedCount >= 40)
     expect(textsOf(frame).every(text => pattern.test(text))).toBe(true)

@@ -192,7 +192,7 @@ describe('namespace map', () => {
     expect((await namespaceMap(context)).groups).toMatchObject([{ title: 'checkout', count: 6 }])
   })
 
-  it('expands stacks, finds members and filters to problems', async () => {
+  it('expands grouped Pods, searches by name, filters to problems and groups by namespace', async () => {
     const context = await open(items)
     const stack = node(await namespaceMap(context), 'Pod', '2 Pods')!.id
     expect(node(await namespaceMap(context, { expanded: [stack] }), 'Pod', 'api-1-0')?.stack).toBe(stack)
@@ -299,7 +299,7 @@ describe('problems', () => {
     ])
   })
 
-  it('lists the sync error of an Argo CD Application apart from its failing workload', async () => {
+  it('lists the sync error of an Argo CD Application separately from its failing workload', async () => {
     const resources = [{ group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'a' }]
     const conditions = [{ type: 'ComparisonError', message: 'authentication required' }]
     const context = await open([

@@ -57,7 +57,7 @@ function toTraceQuery(request: CaseRequest, operation: TraceQuery['operation'], 
 }
 
 it.each(variants)(
-  '$title has the same verdicts offline as on the API server',
+  'case $title has the same verdicts offline as on the API server',
   async ({ setup, requests }) => {
     const batch = engine.traces.batch(api, { signal })
     const storedObjects: unknown[] = [...setup]

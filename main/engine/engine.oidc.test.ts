@@ -76,7 +76,7 @@ test('concurrent clients use the refresh token only once', async () => {
   expect([issuer.refreshes, lastToken()]).toEqual([1, issuer.idToken])
 })
 
-test('a refresh does not reconnect, but a sign-in as someone else does', async () => {
+test('a refresh does not reconnect, but a sign-in as a different user does', async () => {
   const { engine, session } = await connect()
   rejectToken(issuer.idToken)
   await session.request(getRequest('/version'))
@@ -100,9 +100,9 @@ test('uses tokens that kubectl refreshed in the meantime', async () => {
 })
 
 test.each([
-  ['spent', 'already used'],
-  ['', 'is missing'],
-])('reports the refresh token "%s" and recovers after a new sign-in', async (token, message) => {
+  ['an already used', 'spent', 'already used'],
+  ['a missing', '', 'is missing'],
+])('reports %s refresh token and recovers after a new sign-in', async (_, token, message) => {
   writeKubeconfig({ 'refresh-token': token })
   const { session, state } = await connect()
   expect(state.reason).toMatchObject({ kind: 'loginNeeded', message: expect.stringContaining(message) })
@@ -110,7 +110,7 @@ test.each([
   await waitForState(session, ({ phase }) => phase === 'ready')
 })
 
-test('saves on retry when the file became read-only during the refresh', async () => {
+test('saves the tokens on retry if the file became read-only during the refresh', async () => {
   issuer.onRefresh = () => fs.chmodSync(file, 0o400)
   const { engine, session, state } = await connect()
   expect(state.reason?.message).toContain('Cannot save the refreshed OIDC tokens')
@@ -144,7 +144,7 @@ test('sends nothing to an issuer with an untrusted certificate', async () => {
   expect(issuer.requests).toEqual([])
 })
 
-test('the refresh token does not follow a redirect to another origin', async () => {
+test('does not follow a token endpoint redirect to another origin', async () => {
   const { handler } = issuer
   issuer.handler = (request, response) =>
     request.method === 'GET'
@@ -154,7 +154,7 @@ test('the refresh token does not follow a redirect to another origin', async () 
   expect(server.connections).toBe(0)
 })
 
-test("reaches the issuer through the login shell's HTTPS_PROXY, without moving the settings folder", async () => {
+test("reaches the issuer through the login shell's HTTPS_PROXY, but ignores its XDG_CONFIG_HOME", async () => {
   const proxy = http.createServer().on('connect', (_request, socket) => {
     const upstream = net.connect(issuer.port, '127.0.0.1').on('error', () => socket.destroy())
     socket.on('error', () => upstream.destroy()).write('HTTP/1.1 200 OK\r\n\r\n')

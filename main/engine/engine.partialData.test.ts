@@ -174,7 +174,7 @@ it('returns a definite result for every probe when no fault is injected', async 
 }, 180_000)
 
 it.each(faults)(
-  'does not contradict the full-data results: $type $target',
+  'does not contradict the full-data results under the fault $type on $target',
   async fault => {
     const isSnapshot = fault.type === 'corrupt'
     const fullResults = await (isSnapshot ? fullSnapshot() : fullCluster())

@@ -41,7 +41,10 @@ test('rejects a planned write while the settings are invalid, and accepts it onc
     {
       context: sampleEntry.id,
       text: 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: guarded }\n',
-      ...{ draft: null, namespace: 'shop', fieldValidation: 'Strict', leave: [] },
+      draft: null,
+      namespace: 'shop',
+      fieldValidation: 'Strict',
+      leave: [], // Conflicting fields to leave to their current managers.
       method: { type: 'apply', manager: 'gatehouse', force: false },
     },
     signal,

@@ -91,15 +91,15 @@ it.concurrent.each([
     /TCP 8080/,
   ],
   [
-    'the egress of the controller',
+    'denied egress from the ingress controller',
     [policy({ policyTypes: ['Egress'] }, 'edge/deny-egress')],
     /^NetworkPolicy deny-egress.*egress rules/,
   ],
   ['a port that no source can reach', [cloudIngress, allow(9090)], /No ingress rule allows TCP 8080/],
   ['a public ipBlock', withIpBlock('203.0.113.0/24', '10.1.0.7'), /TCP 8080/],
-  ['an admin policy', [adminPolicy('Deny'), allow(8080)], /^AdminNetworkPolicy guard/],
-  ['a Gateway', route(gatewayLabels), /HTTPRoute api/],
-  ['Envoy Gateway', route(envoyLabels), /HTTPRoute api/],
+  ['an AdminNetworkPolicy that denies', [adminPolicy('Deny'), allow(8080)], /^AdminNetworkPolicy guard/],
+  ['blocked Gateway Pods', route(gatewayLabels), /HTTPRoute api/],
+  ['blocked Envoy Gateway Pods', route(envoyLabels), /HTTPRoute api/],
   ['two routes behind one policy', [denyAll, ingress('admin')], /Ingress admin/],
 ])('reports one problem for %s', async (_, changes, pattern) => {
   expect((await problemsWith(changes)).map(({ title, detail }) => `${title}. ${detail}`)).toEqual([
@@ -110,7 +110,7 @@ it.concurrent.each([
 it.concurrent.each([
   ['a rule for the target port', [denyAll, allow(8080)]],
   ['a rule for the named port', [allow('http')]],
-  ['a mesh tunnel', [allow(15_008)]],
+  ['a rule for the Istio HBONE port', [allow(15_008)]],
   ['a private ipBlock', withIpBlock('192.168.0.0/24', '10.1.0.7')],
   ['an ipBlock and a public Pod address', withIpBlock('203.0.113.0/24', '198.51.100.7')],
   ['an unknown controller and any allowed source', [cloudIngress, sameNamespaceOnly]],
@@ -121,11 +121,11 @@ it.concurrent.each([
     'one isolated Pod of two',
     [policy({ podSelector: { matchLabels: { v: '2' } } }), pod('store/canary', { app: 'web', v: '2' })],
   ],
-  ['an admin policy that allows', [denyAll, adminPolicy('Allow')]],
+  ['an AdminNetworkPolicy that allows', [denyAll, adminPolicy('Allow')]],
   ['a Cilium policy', [denyAll, object('cilium.io/v2', 'CiliumNetworkPolicy/store/allow', {})]],
   ['a Calico policy', [denyAll, object('crd.projectcalico.org/v1', 'GlobalNetworkPolicy/allow', {})]],
   ['a malformed policy', [allow('8080')]],
-  ['a backend without weight', route(gatewayLabels, 0)],
+  ['a backend with weight 0', route(gatewayLabels, 0)],
   ['a Gateway with unknown Pods', route({})],
 ])('reports nothing for %s', async (_, changes) => {
   expect(await problemsWith(changes)).toEqual([])

@@ -23,7 +23,7 @@ const markers = {
 }
 
 function randomMarker(): string {
-  return `Typed${randomBytes(9).toString('hex')}`
+  return `Marker${randomBytes(9).toString('hex')}`
 }
 
 const manifest = (value: string, kind = 'ConfigMap') =>
@@ -59,7 +59,7 @@ const readStoredText = () =>
 const plan = (text: string) =>
   engine.handlers['writes.plan'](
     {
-      ...{ context, text, draft: null, namespace: 'shop', fieldValidation: 'Strict', leave: [] },
+      context, text, draft: null, namespace: 'shop', fieldValidation: 'Strict', leave: [],
       method: { type: 'apply', manager: 'gatehouse', force: false },
     },
     signal,

@@ -147,7 +147,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     opa,
     writes: writeServices.writes,
     handlers: {
-      ...contextHandlers(contexts, services.sources),
+      ...contextHandlers(contexts, services.contextDeps),
       ...signIns.handlers,
       ...objects.handlers,
       ...writeServices.handlers,
@@ -226,14 +226,14 @@ async function createServices(options: EngineOptions) {
   const signIns = new SignIns(options.useTerminal)
   const opa = new Opa({ configuredPath: () => settings.value.get().opaPath, env })
   const base = { settings, kubeconfig, snapshots, env, diagnostics, watches, sample, signIns }
-  const sources = createContextDeps(base)
-  const contexts: Contexts = new Contexts(sources)
+  const contextDeps = createContextDeps(base)
+  const contexts: Contexts = new Contexts(contextDeps)
   const paths = { folder, home, settingsFile, logFile }
   return {
     ...base,
     ...paths,
     ...snapshotChecks(snapshots),
-    sources,
+    contextDeps,
     contexts,
     opa,
     clock,

@@ -42,7 +42,7 @@ it.each([
   expect(new URLSearchParams(formatAdmissionQuery(queryWithText(text))).get('yaml')).toBe(text)
 })
 
-it('marks text from another page as missing', () => {
+it('marks the text as missing if it is not in the cache', () => {
   // `kept` is a key in the in-memory text cache, and `isTextAway` reports a cache miss.
   expect(parse('?object=yaml&kept=5-abc')).toEqual({ ...queryWithText(''), isTextAway: true })
 })

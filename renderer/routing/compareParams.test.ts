@@ -22,7 +22,7 @@ const cases: readonly CompareParams[] = [
   { ...defaultCompareParams, tab: 'manifests', path: '~/a b/ü?&' },
 ]
 
-it.each(cases)('round-trips compare parameters: %#', params => {
+it.each(cases)('round-trips compare parameters (case %#)', params => {
   expect(parseCompareParams(new URLSearchParams(formatCompareParams(params).slice(1)))).toEqual(params)
 })
 

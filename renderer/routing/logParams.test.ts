@@ -9,7 +9,7 @@ import {
 
 const podQuery = 'kind=/v1/pods&ns=shop&name=web-0'
 
-it('ignores invalid parameters', () => {
+it('ignores invalid parameters and keeps the valid ones', () => {
   const invalidQuery =
     'tail=-1&since=0&around=1000&level=invalid&time=invalid&column=&findPattern=1&field=is:status&field=like:a:b&field=is:%25E0:x&container=&follow=yes'
   expect(parseLogParams(new URLSearchParams(`${podQuery}&${invalidQuery}`))).toEqual({

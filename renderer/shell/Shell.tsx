@@ -43,7 +43,7 @@ import { RequestedDialogs } from './RequestedDialogs.tsx'
 export function Shell() {
   const address = useAddress()
   const connection = useEngineConnection()
-  const [overlay, setOverlay] = useState<'palette' | 'keys' | null>(null)
+  const [overlay, setOverlay] = useState<'palette' | 'shortcuts' | null>(null)
   const opener = useOpenContext()
   const backgroundOpener = useOpenContext({ skipNavigation: true })
   useWindowIndex()
@@ -54,7 +54,7 @@ export function Shell() {
   const context = 'context' in address ? address.context : null
   useDocumentTitle(context)
   const showPalette = useCallback(() => setOverlay('palette'), [])
-  const showShortcuts = useCallback(() => setOverlay('keys'), [])
+  const showShortcuts = useCallback(() => setOverlay('shortcuts'), [])
   const closeOverlay = useCallback(() => setOverlay(null), [])
   useShortcuts({ context, showPalette, showShortcuts })
   const overrides = useSettings()?.shortcuts
@@ -92,7 +92,7 @@ export function Shell() {
             onClose={closeOverlay}
           />
         )}
-        {overlay === 'keys' && <CheatSheet onClose={() => setOverlay(null)} />}
+        {overlay === 'shortcuts' && <CheatSheet onClose={() => setOverlay(null)} />}
         <HostRequests
           context={context}
           hasOverlay={overlay !== null}

@@ -75,7 +75,7 @@ describe('resolveLink', () => {
     expect(resolveLink('#/c/prod/x/y', contexts, openContexts())).toEqual({ type: 'notFound', name: null })
   })
 
-  it('does not open the additional contexts of a merged list', () => {
+  it('drops closed contexts from a multi-context list', () => {
     const merged = '?with=%2Fb%23dev&with=%2Fc%23dev'
     expect(resolveLink(podsUrl('prod', merged), contexts, openContexts('/a#prod', '/b#dev'))).toEqual({
       type: 'navigate',

@@ -14,20 +14,20 @@ it.each([
   ['WritesBlocked', undefined],
   ['WritesBlocked', 'InvalidValues'],
   ['InvalidValues', undefined],
-])('saves only after merging the saved layout when %s becomes %s', (before, after) => {
+])('rereads the layout before saving when the settings problem changes from %s to %s', (before, after) => {
   const { guard, read } = createGuard(before, after)
   expect(guard.canSave).toBe(false)
   read.mock.lastCall?.[0]()
   expect(guard.canSave).toBe(true)
 })
 
-it('keeps saving while the file is readable', () => {
+it('keeps saving while the settings file is readable', () => {
   const { guard, read } = createGuard(undefined, 'NotSaved', undefined, 'InvalidValues')
   expect(guard.canSave).toBe(true)
   expect(read).not.toHaveBeenCalled()
 })
 
-it('cancels the merge if the file breaks again', () => {
+it('cancels the read if the settings file becomes unreadable again', () => {
   const { guard, cancel } = createGuard('WritesBlocked', undefined, 'WritesBlocked')
   expect(cancel).toHaveBeenCalledOnce()
   expect(guard.canSave).toBe(false)

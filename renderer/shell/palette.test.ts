@@ -48,7 +48,7 @@ describe('palette ranking', () => {
     ['team', false],
     ['psn', false],
     ['udgets', true],
-  ])('matches kinds by word prefixes: %s -> %s', (text, isFound) => {
+  ])('matching %j against PodDisruptionBudgets returns %s', (text, isFound) => {
     expect(rank(item('PodDisruptionBudgets'), text) > 0).toBe(isFound)
     expect(rank(item('PersistentVolumeClaims'), 'team')).toBe(0)
   })
@@ -82,7 +82,7 @@ describe('palette ranking', () => {
     expect(rank(item('Use dark theme', [], group), 'dark')).toBeGreaterThan(0)
   })
 
-  it('ranks an exact object name between exact and partial names of kinds', () => {
+  it('ranks an exact object match below an exact kind match and above a partial kind match', () => {
     const object = (name: string): PaletteItem => ({
       ...item(name, [], 'Objects'),
       object: { match: 'exact', contextName: 'prod' },
@@ -97,7 +97,7 @@ describe('palette ranking', () => {
     ).toEqual(['pods-a', 'a'])
   })
 
-  it('adds late rows after those that the user has seen', () => {
+  it('appends new results after the rows that are already shown', () => {
     const [a, b, c] = [item('a'), item('b'), item('c')]
     expect(stabilizeOrder([c, b, a], [a, b], false)).toEqual([a, b, c])
     expect(stabilizeOrder([c, b], [a, b], false)).toEqual([b, c])

@@ -9,7 +9,7 @@ it.each([
   [['shop', 'payments'], [], '2 namespaces'],
   [[], ['prod', 'stage'], '3 contexts'],
   [['shop'], ['prod'], 'shop, 2 contexts'],
-])('describes namespaces %j and merged contexts %j as “%s”', (namespaces, merged, detail) => {
+])('describes namespaces %j and additional contexts %j as “%s”', (namespaces, merged, detail) => {
   expect(getListDetail({ namespaces, merged })).toBe(detail)
 })
 

@@ -87,7 +87,7 @@ describe('tabs of a context', () => {
     [2, 2, 1],
     [0, 2, 1],
     [2, 0, 0],
-  ])('closing tab %d while %d is active activates %d', (index, active, expected) => {
+  ])('closing tab %d while %d is active leaves tab %d active', (index, active, expected) => {
     expect(closeTab({ addresses: ['a', 'b', 'c'], active }, index).active).toBe(expected)
   })
 
@@ -113,7 +113,7 @@ describe('moving and bulk-closing tabs', () => {
     ['others', 1, { addresses: ['b'], active: 0 }],
     ['right', 2, { addresses: ['a', 'b', 'c'], active: 1 }],
     ['right', 0, { addresses: ['a'], active: 0 }],
-  ] as const)('closes scope "%s" relative to tab %d', (scope, index, expected) => {
+  ] as const)('applies "Close %s" to tab %d', (scope, index, expected) => {
     expect(closeOthers(tabs, index, scope)).toEqual(expected)
   })
 })

@@ -13,7 +13,7 @@ it("keeps a context's 8 most recent views in order", () => {
   expect(names(pruneViewCache(views))).toEqual(names(views.slice(4)))
 })
 
-it('also keeps the last view of each of 20 contexts', () => {
+it('keeps one view for each of 20 contexts', () => {
   const views = Array.from({ length: 40 }, (_, index) => view(`c${index % 20}`, `${index}`, index))
   const retained = pruneViewCache(views)
   expect(new Set(retained.map(({ address }) => ('context' in address ? address.context : ''))).size).toBe(20)

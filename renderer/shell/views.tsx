@@ -96,7 +96,7 @@ registerView('scratchpad', {
   title: 'Playground',
   nav: policies,
   keywords: ['cel', 'expression', 'evaluate', 'scratchpad'],
-  tabTitle: ({ scratch }) => ({ detail: scratch.from.replace(/^\w+\//, '') }),
+  tabTitle: ({ scratch: params }) => ({ detail: params.from.replace(/^\w+\//, '') }),
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).PlaygroundView),
 })
 registerView('fleet', {
@@ -147,7 +147,7 @@ registerView('explorer', {
   title: 'API explorer',
   nav: { group: 'Tools', title: 'API explorer', icon: Braces },
   keywords: ['operations', 'openapi', 'curl', 'request'],
-  tabTitle: ({ place }) => ({ detail: getExplorerDetail(place) }),
+  tabTitle: ({ place: params }) => ({ detail: getExplorerDetail(params) }),
   component: lazyView(
     async () => (await import('#renderer/features/explorer/ExplorerView.tsx')).ExplorerView,
   ),
@@ -202,7 +202,7 @@ registerView('object', {
 })
 registerView('logs', {
   title: 'Logs',
-  tabTitle: ({ place }) => ({ title: getLogTitle(place.target), detail: 'logs' }),
+  tabTitle: ({ place: params }) => ({ title: getLogTitle(params.target), detail: 'logs' }),
   component: lazyView(async () => (await import('#renderer/features/logs/index.ts')).LogsView),
 })
 const EditView = lazyView(async () => (await import('#renderer/features/writes/index.ts')).EditView)

@@ -83,7 +83,7 @@ describe('older servers', () => {
     [28, "duration('x')", 'program instantiation failed: type conversion error'],
     [29, "duration('x')", 'invalid duration argument'],
     [31, '[1].all(i, v, true)', 'undeclared reference'],
-  ])('1.%i rejects %s', (minor, source, expectedMessage) => {
+  ])('Kubernetes 1.%i rejects %s', (minor, source, expectedMessage) => {
     expect(plainEnvironment(minor).compile(source).message).toContain(expectedMessage)
   })
 })

@@ -69,7 +69,7 @@ it.each([
     [],
   ],
   [
-    'conflicts on a removed and changed field',
+    'conflicts if one side removes a field that the other changes',
     { labels: { a: '1' } },
     { labels: {} },
     { labels: { a: '3' } },
@@ -168,13 +168,13 @@ it.each([
   ['remote reorder', ['a', 'b'], ['a', 'b'], ['b', 'a'], ['b', 'a']],
   ['remote reorder, local addition', ['a', 'b'], ['a', 'b', 'z'], ['b', 'a'], ['b', 'z', 'a']],
 ])('uses the item order of the side that reordered: %s', (_name, base, mine, theirs, order) => {
-  const build = (names: readonly string[], side: string) => ({
-    list: names.map(name => ({ name, side: name === 'a' ? side : '' })),
+  const objectWithItems = (names: readonly string[], side: string) => ({
+    list: names.map(name => ({ name, value: name === 'a' ? side : '' })),
   })
   const { merged } = mergeThreeWay({
-    base: build(base, '1'),
-    mine: build(mine, '1'),
-    theirs: build(theirs, '2'),
+    base: objectWithItems(base, '1'),
+    mine: objectWithItems(mine, '1'),
+    theirs: objectWithItems(theirs, '2'),
   })
   expect((merged as { list: readonly { name: string }[] }).list.map(({ name }) => name)).toEqual(order)
 })

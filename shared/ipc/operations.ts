@@ -7,6 +7,8 @@ const name = z.string().max(253)
 const keyChanges = z.record(z.string().max(400), z.string().max(300_000).nullable())
 const propagation = z.enum(['Background', 'Foreground', 'Orphan'])
 const bytes = z.instanceof(Uint8Array)
+/** -1 uses each object's own grace period, and 0 forces deletion. */
+const graceSecondsSchema = z.int().min(-1).max(86_400)
 
 /** Actions on objects other than editing their YAML. Each produces a `Plan`. */
 export const operation = z.discriminatedUnion('type', [
@@ -20,7 +22,7 @@ export const operation = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('uncordon') }),
   z.strictObject({
     type: z.literal('drain'),
-    grace: z.int().min(-1).max(86_400),
+    grace: graceSecondsSchema,
     /** Seconds to wait before reporting the remaining pods; 0 waits indefinitely. */
     timeout: z.int().min(0).max(86_400),
     /** Also evicts pods with emptyDir volumes, losing their data. */
@@ -52,7 +54,7 @@ export const operation = z.discriminatedUnion('type', [
       )
       .max(100),
   }),
-  z.strictObject({ type: z.literal('evict'), grace: z.int().min(-1).max(86_400) }),
+  z.strictObject({ type: z.literal('evict'), grace: graceSecondsSchema }),
   /** Uses the pod's `resize` subresource. An empty quantity removes the request or limit. */
   z.strictObject({
     type: z.literal('resize'),
@@ -102,7 +104,7 @@ export const operation = z.discriminatedUnion('type', [
   z.strictObject({
     type: z.literal('delete'),
     propagation: propagation.nullable(),
-    grace: z.int().min(-1).max(86_400),
+    grace: graceSecondsSchema,
     /** Fails if the object was recreated (`uid`) or modified (`version`) since it was shown. */
     preconditions: z.enum(['none', 'uid', 'version']),
   }),
@@ -112,7 +114,7 @@ export const operation = z.discriminatedUnion('type', [
     labelSelector: z.string().max(4000),
     fieldSelector: z.string().max(4000),
     propagation: propagation.nullable(),
-    grace: z.int().min(-1).max(86_400),
+    grace: graceSecondsSchema,
   }),
   z.strictObject({ type: z.literal('removeFinalizers'), finalizers: z.array(z.string().max(400)).max(100) }),
 ])

@@ -5,7 +5,7 @@ import { createLayoutPatch, layoutOf } from './windowLayout.ts'
 const tabsWith = (route: string) => ({ prod: { addresses: [route], active: 0 } })
 const dock = { isOpen: true, height: 300, logs: [] }
 
-it('restores a layout saved by a single-window version in window 0 only', () => {
+it('applies a legacy single-window layout only to window 0', () => {
   const oldSettings = { ...defaultSettings, tabs: tabsWith('#/c/prod/policies'), dock }
   expect(layoutOf(oldSettings, 0)).toEqual({ tabs: oldSettings.tabs, dock })
   expect(layoutOf(oldSettings, 1)).toEqual({ tabs: {}, dock: defaultSettings.dock })

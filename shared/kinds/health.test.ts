@@ -145,7 +145,7 @@ describe('health', () => {
     ['a lost PVC', object('PersistentVolumeClaim', status({ phase: 'Lost' })), 'Lost', 'bad'],
     ['a slice without endpoints', object('EndpointSlice', { endpoints: null }), '0/0 ready', null],
     [
-      'any kind by its conditions',
+      'a custom resource by its Ready condition',
       object('Certificate', status({ conditions: [{ type: 'Ready', status: 'False', reason: 'Expired' }] })),
       'Expired',
       'bad',
@@ -186,7 +186,7 @@ it.each([
   ['autoscaling', 'HorizontalPodAutoscaler', 'ScalingActive', 'False', 'bad'],
   ['example.com', 'Widget', 'Progressing', 'False', null],
   ['example.com', 'Widget', 'Overheated', 'True', null],
-])('gives the %s %s condition %s=%s the tone %s', (group, kind, type, value, tone) => {
+])('in API group %j, the %s condition %s=%s has tone %s', (group, kind, type, value, tone) => {
   expect(conditionTone({ group, kind }, type, value)).toBe(tone)
 })
 
@@ -223,6 +223,6 @@ it.each([
   ['Unknown', 'unknown'],
   ['ClusterIP', null],
   ['constructor', null],
-])('classifies status %s of a kind without health rules as %s', (statusText, tone) => {
+])('maps the status text %j to tone %s for a kind without health rules', (statusText, tone) => {
   expect(statusTextTone(statusText)).toBe(tone)
 })

@@ -102,7 +102,7 @@ it.each<Case>([
     { endpoints: [{ conditions: { ready: false } }] },
   ],
   ['/ResourceQuota', { used: { pods: '1' } }, 'null'],
-])('built-in %s with status %j is %s', expectHealth)
+])('built-in %s with status %j has health %j', expectHealth)
 
 it.each<[status: unknown, expected: string, fields?: object]>([
   [undefined, 'null'],
@@ -137,7 +137,7 @@ it.each<[status: unknown, expected: string, fields?: object]>([
   [{ readyReplicas: 0 }, 'degraded 0/3', { spec: { replicas: 3 } }],
   [{ readyReplicas: 0 }, 'null 0/0', { spec: { replicas: 0 } }],
   [{ zones: [conditions('Accepted=True'), conditions('Accepted=False:NoRoom')] }, 'degraded NoRoom'],
-])('an unknown kind with status %j is %s', (status, expected, fields = {}) =>
+])('an unknown kind with status %j has health %j', (status, expected, fields = {}) =>
   expectHealth('example.com/Widget', status, expected, fields),
 )
 
@@ -180,7 +180,7 @@ it.each<Case>([
   ],
   ['apiextensions.crossplane.io/Composition', undefined, 'null'],
   ['wgpolicyk8s.io/PolicyReport', undefined, 'degraded 2 failed', { summary: { pass: 5, fail: 2 } }],
-])('%s with status %j is %s', expectHealth)
+])('%s with status %j has health %j', expectHealth)
 
 describe('health message', () => {
   const lastTransitionTime = '2026-01-01T00:00:00Z'
@@ -191,7 +191,7 @@ describe('health message', () => {
       }),
     )
 
-  it('comes from the deciding condition and is truncated', () => {
+  it('comes from the failing condition and is truncated to 500 characters', () => {
     expect(healthWithReady('False').since).toBe(Date.parse(lastTransitionTime))
     expect(healthWithReady('False').message).toHaveLength(500)
   })

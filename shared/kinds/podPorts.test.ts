@@ -35,4 +35,4 @@ it.each([
   ['http', false],
   ['1e3', false],
   ['', false],
-])('isPortNumber(%s) is %s', (text, expected) => expect(isPortNumber(text)).toBe(expected))
+])('isPortNumber(%j) is %s', (text, expected) => expect(isPortNumber(text)).toBe(expected))

@@ -21,7 +21,7 @@ it.each([
   ],
   ['constraints.gatekeeper.sh/v1beta1', 'Labels', { byPod: [{ enforced: true }] }, 'healthy'],
   ['constraints.gatekeeper.sh/v1beta1', 'Labels', {}, null],
-])('uses the readiness of a %s %s as its health', (apiVersion, kind, status, state) => {
+])('derives the health of a %s %s from status %j', (apiVersion, kind, status, state) => {
   expect(healthOf(object(apiVersion, kind, { status })).state).toBe(state)
 })
 

@@ -44,7 +44,7 @@ describe('kubectl age format', () => {
     ['5', null],
     ['5m3', null],
     ['3d5y', null],
-  ])('parses %j as %s ms', (text, milliseconds) => {
+  ])('parseAge(%j) returns %s', (text, milliseconds) => {
     expect(parseAge(text)).toBe(milliseconds)
   })
 
@@ -62,7 +62,7 @@ describe('kubectl age format', () => {
     ['0', null],
     ['long ago', null],
     ['x (ago)', null],
-  ])('extracts the age from %j', (text, parts) => {
+  ])('parseAgo(%j) returns %j', (text, parts) => {
     expect(parseAgo(text)).toEqual(parts)
   })
 })

@@ -9,7 +9,7 @@ it.each([
   ['a.b', 'axb', false],
   ['arn:aws:*/shop', 'arn:aws:eks:eu:1:cluster/shop', true],
   ['*', '', true],
-])('pattern %s matches %s: %s', (pattern, name, expected) =>
+])('matchesName(%j, %j) returns %s', (pattern, name, expected) =>
   expect(matchesName(pattern, name)).toBe(expected),
 )
 
@@ -22,6 +22,6 @@ it.each([
   ['~/.kube/config#prod', 'prod', true],
   ['staging,prod,', 'dev', false],
   ['team#prod', 'prod', false],
-])('the setting %j matches the context %j: %s', (pattern, name, expected) =>
+])('matchesContextName(%j, %j) returns %s', (pattern, name, expected) =>
   expect(matchesContextName(pattern, name)).toBe(expected),
 )

@@ -28,6 +28,6 @@ it.each([
   ['Persona', 'personas', 'Personas'],
   ['Epoch', 'epochs', 'Epochs'],
   ['PodMetrics', 'pods', 'PodMetrics'],
-])('prefers discovery for %s (%s)', (kind, resource, plural) => {
+])('pluralizes %s with the discovered resource name %j as %s', (kind, resource, plural) => {
   expect(pluralOf({ kind, resource })).toBe(plural)
 })

@@ -33,7 +33,7 @@ describe('label selectors', () => {
     ['app>1', false],
     ['in=x', true],
     ['in in (x)', true],
-  ])('%j matches the sample labels: %s', (text, expected) => {
+  ])('evaluates %j to %s', (text, expected) => {
     const parsed = parseLabelSelector(text)
     if (!parsed.ok) throw new Error(parsed.problem.message)
     expect(matchesLabels(parsed.selector, labels)).toBe(expected)
@@ -89,7 +89,7 @@ describe('field selectors', () => {
     ['metadata.name=a\\,b,status.phase=Running', true],
     ['spec.nodeName=', true],
     [',status.phase=Running,', true],
-  ])('%j matches the sample fields: %s', (text, expected) => {
+  ])('evaluates %j to %s', (text, expected) => {
     const parsed = parseFieldSelector(text)
     if (!parsed.ok) throw new Error(parsed.problem.message)
     expect(matchesFields(parsed.selector, field => values.get(field) ?? '')).toBe(expected)

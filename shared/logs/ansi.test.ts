@@ -8,12 +8,12 @@ describe('strips escape sequences', () => {
   it.each([
     ['OSC 52 clipboard write', `a${esc}]52;c;ZXZpbA==\u0007b`, 'ab'],
     ['OSC 52 terminated by ST', `a${esc}]52;c;ZXZpbA==${esc}\\b`, 'ab'],
-    ['a title', `${esc}]0;owned\u0007b`, 'b'],
+    ['a window title change', `${esc}]0;owned\u0007b`, 'b'],
     ['a title query', `a${esc}[21tb`, 'ab'],
     ['cursor and device queries', `a${esc}[6n${esc}[c${esc}[>0cb`, 'ab'],
     ['a hyperlink', `${esc}]8;;https://evil.example${esc}\\click${esc}]8;;${esc}\\`, 'click'],
     ['cursor movement', `a${esc}[2Ab${esc}[10;10Hc${esc}[2J${esc}[1;1fd`, 'abcd'],
-    ['a device string', `a${esc}P$q"p${esc}\\b`, 'ab'],
+    ['a device control string (DCS)', `a${esc}P$q"p${esc}\\b`, 'ab'],
     ['SOS, PM and APC', `a${esc}Xx${esc}\\b${esc}^y${esc}\\c${esc}_z${esc}\\d`, 'abcd'],
     ['C1 controls', 'a\u009b31mb\u009d0;t\u009cc\u0090q\u009cd', 'abcd'],
     ['BEL and ENQ', 'a\u0007b\u0005c', 'abc'],
@@ -22,12 +22,12 @@ describe('strips escape sequences', () => {
     ['private modes', `${esc}[?1049ha${esc}[?25l${esc}[?2004hb`, 'ab'],
     ['an unterminated CSI', `a${esc}[`, 'a'],
     ['a lone ESC', `a${esc}`, 'a'],
-    ['an unterminated string, whose content is kept', `a${esc}]0;hidden`, 'a0;hidden'],
+    ['an unterminated OSC sequence by keeping its content', `a${esc}]0;hidden`, 'a0;hidden'],
     ['NUL bytes', 'a\u0000b', 'a\ufffdb'],
     ['plain text', 'plain\ttext', 'plain\ttext'],
   ])('handles %s', (_name, raw, text) => expect(parseAnsiLine(raw).text).toBe(text))
 
-  it('drops an unterminated string in a truncated line', () =>
+  it('drops an unterminated OSC sequence in a truncated line', () =>
     expect(parseAnsiLine(`a${esc}]0;hidden`, true).text).toBe('a'))
 
   it.each([

@@ -31,7 +31,7 @@ describe('text filters', () => {
     [{ text: 'x', isInverted: true }, 'abc', true],
     [{ text: 'B', isInverted: true }, 'abc', false],
     [{ text: 'ü' }, 'ÜBER', true],
-  ])('%j matches %s: %s', (filter, line, expected) => expect(matches(filter, line)).toBe(expected))
+  ])('the filter %j applied to %j returns %s', (filter, line, expected) => expect(matches(filter, line)).toBe(expected))
 
   it.each([
     ['a(b', 'missing closing ), opened at character 2'],

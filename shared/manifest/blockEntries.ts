@@ -77,14 +77,14 @@ export class BlockEntries {
     const [first] = items
     const last = items.at(-1)
     if (first === undefined || last === undefined) return
-    const pieces = newOrder.map(({ from, value, change }) => {
-      const item = from === null ? undefined : items[from]
-      if (item === undefined || from === null) return indent + this.#format([{ name: null, value }])
-      const start = from === 0 ? first.from : lines.nextLineStart(items[from - 1]?.to ?? 0)
+    const pieces = newOrder.map(({ from: oldIndex, value, change }) => {
+      const item = oldIndex === null ? undefined : items[oldIndex]
+      if (item === undefined || oldIndex === null) return indent + this.#format([{ name: null, value }])
+      const start = oldIndex === 0 ? first.from : lines.nextLineStart(items[oldIndex - 1]?.to ?? 0)
       const end = lines.lineEnd(item.to)
       const edits = this.#editor.capture(change)
       const relativeEdits = edits.map(edit => ({ ...edit, from: edit.from - start, to: edit.to - start }))
-      return (from === 0 ? indent : '') + applyEdits(text.slice(start, end), relativeEdits)
+      return (oldIndex === 0 ? indent : '') + applyEdits(text.slice(start, end), relativeEdits)
     })
     this.#editor.push(first.from, lines.lineEnd(last.to), pieces.join(lineEnd).slice(indent.length))
   }

@@ -73,8 +73,8 @@ export class EditBuilder implements EditCollector {
 
   /** Keeps an alias if its anchor has the desired value. */
   #changeAlias(slot: Slot, target: TreeNode | null, after: unknown): void {
-    const isKept = target !== null && this.#anchorValues.has(target)
-    if (!isKept || compare(this.#anchorValues.get(target), after).type !== 'same')
+    const hasAnchor = target !== null && this.#anchorValues.has(target)
+    if (!hasAnchor || compare(this.#anchorValues.get(target), after).type !== 'same')
       this.#replacer.replace(slot, after)
   }
 
@@ -152,10 +152,10 @@ export class EditBuilder implements EditCollector {
       }
     const writer = node.isFlow ? new FlowEntries(this, node, false) : new BlockEntries(this, column)
     if (order.some((from, index) => index > 0 && from < (order[index - 1] ?? 0))) {
-      const target = pairs.filter(({ to }) => to !== null).sort((a, b) => (a.to ?? 0) - (b.to ?? 0))
+      const newOrder = pairs.filter(({ to }) => to !== null).sort((a, b) => (a.to ?? 0) - (b.to ?? 0))
       writer.rearrange(
         node.items,
-        target.map(({ from, to, node: childDiff }) => ({
+        newOrder.map(({ from, to, node: childDiff }) => ({
           from,
           value: after[to ?? 0],
           change: createChange(from, to, childDiff),
@@ -167,13 +167,13 @@ export class EditBuilder implements EditCollector {
     const byIndex = new Map(pairs.map(pair => [pair.from, pair] as const))
     const entries = node.items.map(({ from, to }, index): EditableEntry => {
       const pair = byIndex.get(index)
-      const target = pair?.to ?? null
+      const newIndex = pair?.to ?? null
       return {
         from,
         to,
-        isKept: target !== null,
+        isKept: newIndex !== null,
         additions: following.get(index) ?? [],
-        change: createChange(index, target, pair?.node),
+        change: createChange(index, newIndex, pair?.node),
       }
     })
     writer.write(entries, prepended)

@@ -85,8 +85,8 @@ export class FlowEntries {
     items: readonly { readonly from: number; readonly to: number }[],
     newOrder: readonly ReorderedItem[],
   ): void {
-    const pieces = newOrder.map(({ from, value, change }) => {
-      const item = from === null ? undefined : items[from]
+    const pieces = newOrder.map(({ from: oldIndex, value, change }) => {
+      const item = oldIndex === null ? undefined : items[oldIndex]
       if (item === undefined) return formatFlowValue(value, this.#hasQuotedKeys)
       const edits = this.#editor.capture(change)
       const relativeEdits = edits.map(edit => ({

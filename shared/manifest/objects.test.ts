@@ -31,7 +31,7 @@ it.each([
   expect(readObjects(text)).toMatchObject({ ok: false, line })
 })
 
-it('keeps the items and null labels inside a custom resource', () => {
+it('leaves a custom resource unchanged, but turns null labels of a built-in kind into empty strings', () => {
   const spec = { template: { metadata: { labels: { a: null } } } }
   const object = { apiVersion: 'example.com/v1', kind: 'Cart', items: [], spec }
   expect(readObjects(JSON.stringify(object))).toMatchObject({ objects: [{ object }] })

@@ -208,7 +208,7 @@ it('round-trips strings that look like numbers', () => {
   expect(parseManifest(printYaml({ texts })).documents[0]?.value).toEqual({ texts })
 })
 
-it('the tab fix replaces indentation but preserves tabs in content', () => {
+it('offers a fix that replaces tabs in indentation but preserves tabs in content', () => {
   const text = 'make: |\n  all:\n  \techo\nb:\n\tc: 1\n\td: 2\n'
   const edits = parseManifest(text).problems[0]?.fix?.edits ?? []
   expect(applyEdits(text, edits)).toBe('make: |\n  all:\n  \techo\nb:\n  c: 1\n  d: 2\n')

@@ -28,10 +28,7 @@ export function findStringFields(
     const { value, start, to: end, style } = node
     return [{ field, value, start, end, isBlock: style === 'literal' || style === 'folded' }]
   }
-  return find(
-    parseTextCached(text).trees.find(({ root, index }) => root !== null && index === (document ?? index))
-      ?.root ?? null,
-    '',
-    false,
-  )
+  const { trees } = parseTextCached(text)
+  const tree = trees.find(({ root, index }) => root !== null && index === (document ?? index))
+  return find(tree?.root ?? null, '', false)
 }

@@ -62,7 +62,7 @@ export class ValueReplacer {
     const lines = yamlLines(isItem ? [after] : { k: after }).map(line => line.text)
     const [first = '', ...others] = lines
     const isCollection = typeof after === 'object' && after !== null && Object.keys(after).length > 0
-    const head = first.slice(isItem ? 1 : 2)
+    const head = first.slice(isItem ? '-'.length : 'k:'.length) // Strip the placeholder dash or key.
     // An anchor on the same line as the first field would attach to that field's key.
     const isSplit = isItem && isCollection && anchorPrefix !== ''
     const indent = ' '.repeat(column)

@@ -32,20 +32,20 @@ const neighbor = (index: number) => [{ namespaceSelector: {}, podSelector: appSe
 
 it.each([
   [
-    'ingress',
+    'ingress policies',
     range(100).map(n => policy(n, { podSelector: appSelector(n), ingress: [{ from: neighbor(n) }] })),
   ],
   [
-    'egress',
+    'egress policies',
     range(100).map(n =>
       policy(n, { podSelector: appSelector(n), policyTypes: ['Egress'], egress: [{ to: neighbor(n) }] }),
     ),
   ],
   [
-    'a baseline',
+    'a Baseline cluster policy',
     [clusterPolicy(0, { tier: 'Baseline', ingress: [{ action: 'Deny', from: [{ namespaces: {} }] }] })],
   ],
-])('evaluates at most one target per workload if %s isolates them', (_name, objects) => {
+])('finds fewer than 100 candidate pairs among 100 workloads isolated by %s', (_name, objects) => {
   const model = new NetworkModel({ objects, workloads: range(100).map(n => toWorkloadInfo(pod(n))) })
   expect(model.workloads.flatMap(createTargetFinder(model, model.workloads)).length).toBeLessThan(100)
 })
@@ -104,7 +104,7 @@ function randomModel(seed: number): NetworkModel {
   return new NetworkModel({ objects, workloads: workloads.map(toWorkloadInfo) })
 }
 
-it('counts the same pairs as evaluating every pair, for random policies', () => {
+it('builds the same namespace matrix as a brute-force evaluation of random policies', () => {
   let skippedPairCount = 0
   for (const seed of range(150)) {
     const model = randomModel(seed + 1)

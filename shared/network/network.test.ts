@@ -54,7 +54,7 @@ function checkFromWeb(
   return checkReachability(model, sources, targets)
 }
 
-it('combines ranges like sets', () => {
+it('computes the union, intersection and difference of ranges', () => {
   const rangesOf = (bits: number) =>
     [0, 1, 2, 3, 4].reduce<readonly bigint[]>(
       (all, bit) => ((bits >> bit) & 1 ? union(all, [BigInt(bit), BigInt(bit + 1)]) : all),
@@ -68,7 +68,7 @@ it('combines ranges like sets', () => {
       )
 })
 
-it('parses and prints address blocks', () => {
+it('parses and formats CIDR blocks', () => {
   expect(toCidrs(subtract(parseBlock('10.0.0.9/29') ?? [], parseBlock('10.0.0.8') ?? []))).toEqual([
     '10.0.0.9/32',
     '10.0.0.10/31',
@@ -120,7 +120,7 @@ describe('ClusterNetworkPolicy', () => {
       'unknown',
     ],
     [
-      'a range includes its end',
+      'a port range includes its end port',
       [
         clusterPolicy(
           'x',
@@ -137,7 +137,7 @@ describe('ClusterNetworkPolicy', () => {
       'allowed',
     ],
     [
-      'networks include Pods',
+      'a networks peer matches Pod IPs',
       [clusterPolicy('x', 'Admin', 1, { egress: [{ action: 'Deny', to: [{ networks: ['10.0.0.2/32'] }] }] })],
       'denied',
     ],
@@ -172,7 +172,7 @@ it('translates the port of a Service, given by name or by address', () => {
   expect(() => checkFromWeb(objects, { to: 'b/Service/db', port: 81 })).toThrow('does not expose')
 })
 
-it('reports a workload or block that is only partly reachable', () => {
+it('reports a workload or CIDR block that is only partly reachable', () => {
   const workloads = [
     pods[0],
     pod('b/db-0', { owner: 'db', labels: { role: 'primary' } }),
@@ -236,7 +236,7 @@ it('counts connections by namespace and lists added and removed connections', ()
   ).toMatchObject([[{ name: 'web' }, { name: 'db' }, 'TCP 80', 'None']])
 })
 
-describe('checks', () => {
+describe('findNetworkProblems', () => {
   const getFailedChecks = (
     objects: ReturnType<typeof object>[],
     webhooks: Parameters<typeof findNetworkProblems>[1] = [],

@@ -47,7 +47,7 @@ describe('quantities', () => {
     expect(addQuantities(quantity('1e999999999'), quantity('1'))).toBeTypeOf('string')
   })
 
-  it('converts to an integer only if the value is an exact int64', () => {
+  it('does not convert fractional, out-of-range or arbitrary-precision values to int64', () => {
     expect(asInt64(quantity('50k'))).toBe(50_000n)
     expect(asInt64(quantity('1500m'))).toBeNull()
     expect(asInt64(quantity('10E'))).toBeNull()

@@ -27,15 +27,15 @@ const identity = identityOfSubject(ada)
 const aggregatedRole = (name: string, fields = {}, labels = {}) =>
   role(
     name,
-    { aggregationRule: { clusterRoleSelectors: [{ matchLabels: { to: name } }] }, ...fields },
+    { aggregationRule: { clusterRoleSelectors: [{ matchLabels: { aggregateTo: name } }] }, ...fields },
     labels,
   )
 
 it('collects the rules of nested aggregated roles and reports their source', () => {
   const model = new AccessModel([
-    aggregatedRole('edit', {}, { to: 'view' }),
-    aggregatedRole('view', {}, { to: 'edit' }),
-    role('pod-access', rules(['get'], ['pods']), { to: 'view' }),
+    aggregatedRole('edit', {}, { aggregateTo: 'view' }),
+    aggregatedRole('view', {}, { aggregateTo: 'edit' }),
+    role('pod-access', rules(['get'], ['pods']), { aggregateTo: 'view' }),
     binding('edit', 'shop', ada),
   ])
   expect(model.whoCan(accessRequest('get', 'pods', 'shop'))).toMatchObject([
@@ -67,7 +67,7 @@ it('lists added and removed permissions, including aggregated ones', () => {
     binding('all', '', { kind: 'Group', name: 'system:authenticated' }),
   ]
   const modelWithVerbs = (verbs: string[]) =>
-    new AccessModel([...commonObjects, role('pod-access', rules(verbs, ['pods']), { to: 'view' })], true)
+    new AccessModel([...commonObjects, role('pod-access', rules(verbs, ['pods']), { aggregateTo: 'view' })], true)
   const singleVerbBindings = (verb: string) => [
     { ref: { namespace: 'shop' }, rules: [{ rule: { verbs: [verb] } }] },
   ]
@@ -98,7 +98,7 @@ it('finds the nearest grants of a forbidden request, and a minimal grant that al
   ).toEqual([true, false, false])
 })
 
-it('flags malformed rules, anonymous grants, and roles and accounts known to be missing', () => {
+it('flags malformed rules, anonymous grants, and missing roles and ServiceAccounts', () => {
   const model = new AccessModel([
     role('open', { rules: [{ verbs: 'get' }] }),
     binding('open', '', { kind: 'User', name: 'system:anonymous' }),
@@ -113,7 +113,7 @@ it('flags malformed rules, anonymous grants, and roles and accounts known to be 
   expect(getFailedChecks(false)).toEqual(['malformed', 'anonymous'])
 })
 
-it('marks a step that depends on Pods that could not be listed', () => {
+it('marks an escalation step as assumed if Pods could not be listed', () => {
   const admin = userSubject('system:serviceaccount:ops:admin')
   const model = new AccessModel([
     role('all', { rules: [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }] }),

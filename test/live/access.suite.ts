@@ -55,6 +55,8 @@ function queryAccess({ engine, context }: WriteHarness, overrides: Partial<Acces
   return observe(engine.handlers['access.view']({ context, query }, () => undefined))
 }
 
+const forcedApply = apply(true)
+
 const arrayWithMatch = (value: object) => expect.arrayContaining([expect.objectContaining(value)])
 
 it('confirms subjects with access reviews and picks up new bindings', async () => {
@@ -113,7 +115,7 @@ it('works for a user who cannot read ClusterRoles or create reviews', async () =
 
 it('predicts a lockout that the API server then enforces', async () => {
   const reducedRole = role(['roles', 'rolebindings'])
-  const plan = await team.plan(reducedRole, { method: apply(true) })
+  const plan = await team.plan(reducedRole, { method: forcedApply })
   const impact = observe(
     team.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined),
   )
@@ -122,7 +124,7 @@ it('predicts a lockout that the API server then enforces', async () => {
   await cluster.apply(reducedRole)
   const planUndo = async () =>
     JSON.stringify(
-      (await team.plan(role(['secrets', 'roles', 'rolebindings']), { method: apply(true) })).steps,
+      (await team.plan(role(['secrets', 'roles', 'rolebindings']), { method: forcedApply })).steps,
     )
   await expect.poll(planUndo).toContain('not currently held')
 })
@@ -137,7 +139,7 @@ it('warns a namespace administrator who removes their own binding to an unreadab
     subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: 'successor' }],
   })
   await expect.poll(async () => (await kubectl('auth can-i create rolebindings --as=team')).code).toBe(0)
-  const plan = await team.plan(binding, { method: apply(true) })
+  const plan = await team.plan(binding, { method: forcedApply })
   const impact = observe(
     team.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined),
   )

@@ -48,14 +48,14 @@ it('shows a policy with its two bindings and parameter within a second', async (
   await stream.until(value => value !== null)
   await measureLatency(
     'policy',
-    () => cluster.apply(policy),
+    () => cluster.apply(policyYaml),
     stream.until(value =>
       containsAll(value, 'replica-limit', 'replica-limit-strict', 'replica-limit-warn', 'limits'),
     ),
   )
   const value = await stream.until(inventory => {
     const found = inventory.policies.find(({ policy }) => policy.name === 'replica-limit')
-    return found !== undefined && inventory.bindings.filter(({ policy }) => policy === found.id).length === 2
+    return found !== undefined && inventory.bindings.filter(({ policy: policyId }) => policyId === found.id).length === 2
   })
   expect(value.bindings.map(({ binding }) => binding.name).sort()).toContain('replica-limit-strict')
   stream.close()
@@ -96,7 +96,7 @@ it('shows type-check warnings at their expression, only for the current generati
   stream.close()
 })
 
-it('a mutating policy appears with its binding', async () => {
+it('shows a mutating policy with its binding', async () => {
   const stream = app.client.open('admission.policies', { context })
   await stream.until(value => value !== null)
   await measureLatency(
@@ -113,7 +113,7 @@ it("reports a webhook's expired CA and ignores a same-named Service in another n
   await stream.until(value => value !== null)
   await measureLatency(
     'webhook',
-    () => cluster.apply(webhook(bundle)),
+    () => cluster.apply(webhookYaml(bundle)),
     stream.until(value => containsAll(value, 'check.example.com')),
   )
   const isTestWebhook = ({ webhook: { name } }: WebhookEntry): boolean => name === 'check.example.com'
@@ -156,7 +156,7 @@ function createExpiredCa(name: string): string {
   return bundle
 }
 
-const policy = `
+const policyYaml = `
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: limits, namespace: default}
@@ -214,7 +214,7 @@ kind: MutatingAdmissionPolicyBinding
 metadata: {name: team-label-all}
 spec: {policyName: team-label, matchResources: {namespaceSelector: {matchLabels: {mutate: "yes"}}}}
 `
-const webhook = (bundle: string): string => `
+const webhookYaml = (bundle: string): string => `
 apiVersion: v1
 kind: Namespace
 metadata: {name: hooks}

@@ -60,7 +60,7 @@ function groupMismatchesByCase(
     ({ id }) => id.split('/')[0] ?? '',
   )
   return new Map(
-    [...texts].map(([id, entries]) => [id, entries.map(({ id: request, text }) => `${request}: ${text}`)]),
+    [...texts].map(([id, entries]) => [id, entries.map(({ id: requestId, text }) => `${requestId}: ${text}`)]),
   )
 }
 
@@ -75,7 +75,7 @@ describe('admission cases', () => {
     expect(mismatches.server.get(id) ?? []).toEqual([])
   })
 
-  it.each([...coreCases, ...extraCases])('$id in the library: $text', ({ id }) => {
+  it.each([...coreCases, ...extraCases])('$id in the simulator: $text', ({ id }) => {
     expect(mismatches.library.get(id) ?? []).toEqual([])
   })
 
@@ -104,7 +104,7 @@ describe('admission cases', () => {
     expect(failures).toEqual([])
   })
 
-  it('all cases pass on both the server and the library', () => {
+  it('all cases pass on both the server and the simulator', () => {
     for (const item of [...coreCases, ...extraCases]) {
       const [server, library] = [mismatches.server.get(item.id), mismatches.library.get(item.id)]
       const formatStatus = (texts: readonly string[] | undefined) =>

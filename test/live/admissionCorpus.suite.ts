@@ -28,6 +28,7 @@ const hasCorpus = existsSync(corpusFolder)
 if (!hasCorpus) console.warn(`skipped: no corpus of manifests at ${corpusFolder} (set GATEHOUSE_SHARED)`)
 
 const namespace = 'corpus'
+const concurrency = 6
 const corpus = readCorpusObjects()
 
 let cluster: Cluster
@@ -48,7 +49,7 @@ beforeAll(async () => {
   const builtInRequests = await recordDryRuns(server, sampledEntries.filter(isServed), writer)
   // Custom resources need their CRDs to be installed first.
   const crds = sampled(findInstallableCrds(corpus), 3)
-  await inParallel(crds, 6, crd => writer.put(crd))
+  await inParallel(crds, concurrency, crd => writer.put(crd))
   const customEntries = [...sampledEntries.filter(entry => !isServed(entry)), ...generateCustomObjects(crds)]
   const requests = [...builtInRequests, ...(await recordDryRuns(server, customEntries, writer))]
   recording = { base, requests }
@@ -67,7 +68,7 @@ async function recordDryRuns(
     ...(await server.list('/apis/apiextensions.k8s.io/v1/customresourcedefinitions')),
   ]
   const requests = entries.flatMap(entry => toCreateRequest(entry, namespace, resources) ?? [])
-  return await inParallel(requests, 6, async request => {
+  return await inParallel(requests, concurrency, async request => {
     const response = await send(server, request)
     const { code, warnings } = response
     const observed = { ...statusOf(response), code, warnings, audit: {}, calls: [] }

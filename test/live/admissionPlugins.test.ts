@@ -16,8 +16,8 @@ let cluster: Cluster
 let clusterState: ClusterState
 
 const kinds = [
-  ...['namespaces', 'limitranges', 'resourcequotas', 'serviceaccounts', 'priorityclasses', 'runtimeclasses'],
-  ...['storageclasses', 'ingressclasses', 'roles', 'rolebindings', 'clusterroles', 'clusterrolebindings'],
+  'namespaces', 'limitranges', 'resourcequotas', 'serviceaccounts', 'priorityclasses', 'runtimeclasses',
+  'storageclasses', 'ingressclasses', 'roles', 'rolebindings', 'clusterroles', 'clusterrolebindings',
 ]
 
 interface List {
@@ -39,7 +39,7 @@ beforeAll(async () => {
     await setTimeout(500)
     list = await listObjects()
   }
-  clusterState = createClusterState(...[...Map.groupBy(list.items, item => item.kind)])
+  clusterState = createClusterState(...Map.groupBy(list.items, item => item.kind))
 })
 afterAll(() => cluster?.stop())
 
@@ -212,12 +212,12 @@ const requests: readonly (readonly [string, JsonObject])[] = [
       },
     }),
   ],
-  ['a claim', manifest('v1', 'PersistentVolumeClaim', 'shop', claim('1Gi'))],
+  ['a PVC', manifest('v1', 'PersistentVolumeClaim', 'shop', claim('1Gi'))],
   [
-    'a claim without a class',
+    'a PVC without a class',
     manifest('v1', 'PersistentVolumeClaim', 'shop', claim('1Gi', { storageClassName: '' })),
   ],
-  ['a claim above a limit', manifest('v1', 'PersistentVolumeClaim', 'limited', claim('5Gi'))],
+  ['a PVC above a limit', manifest('v1', 'PersistentVolumeClaim', 'limited', claim('5Gi'))],
   [
     'an ingress',
     manifest('networking.k8s.io/v1', 'Ingress', 'shop', {
@@ -225,21 +225,21 @@ const requests: readonly (readonly [string, JsonObject])[] = [
     }),
   ],
   [
-    'a volume',
+    'a PersistentVolume',
     manifest('v1', 'PersistentVolume', '', {
       spec: { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/x' } },
     }),
   ],
   ['a node', manifest('v1', 'Node', '', {})],
   [
-    'a second default priority',
+    'a second default PriorityClass',
     manifest('scheduling.k8s.io/v1', 'PriorityClass', '', { value: 1, globalDefault: true }),
   ],
-  ['an unsafe pod', pod('strict')],
-  ['a safe pod', pod('strict', { containers: [{ ...container, securityContext: restrictedContext }] })],
-  ['an unsafe template', manifest('apps/v1', 'Deployment', 'strict', template({ hostPID: true }))],
+  ['a Pod that violates Pod Security', pod('strict')],
+  ['a Pod that satisfies Pod Security', pod('strict', { containers: [{ ...container, securityContext: restrictedContext }] })],
+  ['a Pod template that violates Pod Security', manifest('apps/v1', 'Deployment', 'strict', template({ hostPID: true }))],
   [
-    'a namespace with an invalid level',
+    'a namespace with an invalid Pod Security level',
     manifest('v1', 'Namespace', '', {
       metadata: { name: 'x', labels: { 'pod-security.kubernetes.io/enforce': 'hard' } },
     }),
@@ -329,8 +329,8 @@ function normalize(object: JsonObject): unknown {
   return { annotations, finalizers, spec }
 }
 
-describe('admission plugins compared with a real server', () => {
-  it('produce the same mutations, warnings and errors', async () => {
+describe('simulated admission compared with a real server', () => {
+  it('produces the same mutations, warnings and errors', async () => {
     const mismatchedTitles = new Set<string>()
     const mismatches: string[] = []
     for (const [title, object] of requests) {
@@ -359,7 +359,7 @@ describe('admission plugins compared with a real server', () => {
     ['pods', 'delete', ['delete', 'pod', 'p', '-n', 'shop', '--as=ada']],
     ['pods', 'delete', ['delete', 'pod', 'p', '-n', 'shop', '--as=bob']],
     ['nodes', 'get', ['get', 'node', 'p', '--as=ada']],
-  ])('denies access to %s (%s) with the same message', async (resource, verb, args) => {
+  ])('returns the same Forbidden message for resource %s, verb %s and kubectl arguments %j', async (resource, verb, args) => {
     const { stderr } = await cluster.kubectl(args)
     const isNamespaced = resource === 'pods'
     const request = toCreateRequest(pod('shop'), {
@@ -374,7 +374,7 @@ describe('admission plugins compared with a real server', () => {
 
   it.each([
     [
-      'a role',
+      'a role with additional permissions',
       'Role',
       { rules: [{ apiGroups: [''], resources: ['pods', 'secrets'], verbs: ['patch', 'get', 'list'] }] },
     ],
@@ -383,7 +383,7 @@ describe('admission plugins compared with a real server', () => {
       'Role',
       { rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['patch'] }] },
     ],
-    ['a binding', 'RoleBinding', bindingTo('ClusterRole', 'system:basic-user')],
+    ['a binding to a ClusterRole', 'RoleBinding', bindingTo('ClusterRole', 'system:basic-user')],
     ['a binding to a missing role', 'RoleBinding', bindingTo('Role', 'missing')],
     ['a binding to the user’s own role', 'RoleBinding', bindingTo('Role', 'pods')],
   ])('matches the privilege escalation check for %s', async (_, kind, fields) => {

@@ -114,7 +114,7 @@ describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
     expect(await getData(ref)).toEqual({ a: '3' })
   })
 
-  it('stores the same Deployment and annotation as kubectl apply --server-side', async () => {
+  it('stores the same Deployment and last-applied annotation as kubectl apply --server-side', async () => {
     const [gatehouseRef, kubectlRef] = [newRef('deployments', 'apps'), newRef('deployments', 'apps')]
     const env = [
       { name: 'A', value: '1' },
@@ -138,7 +138,7 @@ describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
     ['an apply', (ref: ObjectRef) => app.plan(configMap(ref, { a: 'two' }))],
     ['an edit', (ref: ObjectRef) => planEdit(ref, 'a: one', 'a: two')],
     ['a deletion', (ref: ObjectRef) => planOperation(ref, deletion)],
-  ])('lets kubectl change and remove fields after the undo of %s', async (_name, write) => {
+  ])('lets kubectl change and remove fields after %s is undone', async (_name, write) => {
     const ref = newRef()
     await kubectl(command, configMap(ref, { a: 'one', b: 'old' }))
     await send(planUndo(await send(write(ref))))
@@ -176,14 +176,14 @@ it('writes nothing for the manifest that kubectl last applied', async () => {
   expect((await app.plan(text)).canSend).toBe(false)
 })
 
-it('updates the annotation when the object already has the new values', async () => {
+it('updates the last-applied annotation when the object already has the new values', async () => {
   const ref = newRef('secrets')
-  const [oldValue, newValue] = ['old', 'new'].map(value =>
+  const [oldManifest, newManifest] = ['old', 'new'].map(value =>
     manifest('Secret', ref, { data: { a: base64(`${value}-password`) } }),
   )
-  await kubectl('apply', oldValue)
-  await kubectl(`patch secret ${ref.name} -p ${newValue}`)
-  await send(app.plan(String(newValue)))
+  await kubectl('apply', oldManifest)
+  await kubectl(`patch secret ${ref.name} -p ${newManifest}`)
+  await send(app.plan(String(newManifest)))
   expect(JSON.stringify(await app.get(ref))).not.toContain(base64('old-password'))
 })
 
@@ -234,7 +234,7 @@ it('warns that a key dropped from stringData is not removed', async () => {
   expect(await getData(ref)).toHaveProperty('b')
 })
 
-it('finishes an apply when its output is closed', async () => {
+it('finishes an apply when stdout is closed', async () => {
   const refs = Array.from({ length: 10 }, () => newRef())
   const child = spawn(process.execPath, [builtCli, 'apply', '--server-side', '--yes', '-f', '-'], {
     env: { ...isolatedEnv(app.home), KUBECONFIG: cluster.kubeconfig },
@@ -255,7 +255,7 @@ it('honors an explicit field manager', async () => {
   expect(stderr).toContain('removes the last-applied-configuration annotation')
 })
 
-it('applies with the patch permission alone', async () => {
+it('applies without the update permission', async () => {
   const ref = newRef()
   await kubectl('create role patcher --verb=get,list,create,patch --resource=configmaps')
   await kubectl('create rolebinding patcher --role=patcher --user=team')
@@ -314,7 +314,7 @@ it.each([
     'Argo CD Application shop',
   ],
   [{ annotations: { 'argocd.argoproj.io/tracking-id': 'shop:/ConfigMap:default/other' } }, undefined],
-])('reports the tool that manages an object with %j', async (metadata, owner) => {
+])('reports the managing tool, if any, for the metadata %j', async (metadata, owner) => {
   const ref = newRef()
   await kubectl('create', configMap(ref, { a: 'one' }, metadata).replace('NAME', ref.name))
   for (const plan of [await planEdit(ref, 'a: one', 'a: two'), await planOperation(ref, deletion)])

@@ -81,9 +81,9 @@ async function loadShape({ apiVersion, kind }: KubeObject): Promise<Shape> {
   const cached = shapes.get(kind)
   if (cached !== undefined) return cached
   const api = harness.engine.contexts.get(harness.context)
-  const fetchShape = async (version: string, name: string) => {
-    const { group, version: groupVersion } = parseApiVersion(version)
-    return shapeFromSchema(await api.schema(group, groupVersion, name))
+  const fetchShape = async (groupVersion: string, kindName: string) => {
+    const { group, version } = parseApiVersion(groupVersion)
+    return shapeFromSchema(await api.schema(group, version, kindName))
   }
   const [shape, pod] = await Promise.all([fetchShape(apiVersion, kind), fetchShape('v1', 'Pod')])
   const merged: Shape = {
@@ -234,14 +234,14 @@ it('predicts the same object and conflicts as the API server', {
           })
       } else {
         const [predictedObject, serverObject] = [normalize(predicted.object), normalize(response.object)]
-        const [predictedOwners, expected] = [
+        const [predictedOwners, serverManagedFields] = [
           normalizeManagedFields(predicted.object),
           normalizeManagedFields(response.object),
         ]
         if (
           conflicts.length === 0 &&
           isEqual(predictedObject, serverObject) &&
-          isEqual(predictedOwners, expected)
+          isEqual(predictedOwners, serverManagedFields)
         )
           matchCount++
         else
@@ -250,7 +250,7 @@ it('predicts the same object and conflicts as the API server', {
             ...(isEqual(predictedObject, serverObject)
               ? {}
               : { changes: listChanges(compare(predictedObject, serverObject)) }),
-            ...(isEqual(predictedOwners, expected) ? {} : { predictedOwners, expected }),
+            ...(isEqual(predictedOwners, serverManagedFields) ? {} : { predictedOwners, serverManagedFields }),
           })
       }
     }

@@ -45,7 +45,7 @@ const toRecord = (
   request: RecordedRequest['request'],
   observed: RecordedRequest['seen'],
 ): RecordedRequest => ({
-  ...{ id: request.id, request, stored: null, documents: {}, answers: {}, at: Date.now(), seen: observed },
+  id: request.id, request, stored: null, documents: {}, answers: {}, at: Date.now(), seen: observed,
   objects: [...objects, ...base.objects],
 })
 
@@ -70,7 +70,7 @@ it('produces the same values, runtime errors and compile errors as the API serve
     'expressions',
     'all',
   )
-  console.log(`${validExpressions.length} have values or errors, ${invalidExpressions.length} are rejected`)
+  console.log(`${validExpressions.length} expressions compile, ${invalidExpressions.length} do not`)
   expect(mismatches).toEqual([])
   expect(expressions.length).toBeGreaterThanOrEqual(150)
 })
@@ -80,13 +80,8 @@ async function diffValues(): Promise<readonly string[]> {
   const policyNames = [...Map.groupBy(validExpressions, ({ policy }) => policy).keys()]
   const mismatches = await inParallel(policyNames, 6, async policy => {
     const record = await sendAndRecord({
-      ...{ id: policy, operation: 'create', group: '', version: 'v1', resource: 'configmaps' },
-      ...{
-        namespace: 'default',
-        object: createTargetObject(policy),
-        dryRun: true,
-        expect: { outcome: 'allowed' },
-      },
+      id: policy, operation: 'create', group: '', version: 'v1', resource: 'configmaps',
+      namespace: 'default', object: createTargetObject(policy), dryRun: true, expect: { outcome: 'allowed' },
     })
     const [observed, predicted] = [record.seen.warnings, simulateRequest(base, record).warnings]
     expect(observed.length, policy).toBeGreaterThan(0)
@@ -104,8 +99,8 @@ async function diffRejections(): Promise<readonly string[]> {
   const mismatches = await inParallel(policies, 6, async object => {
     const { name } = object.metadata
     const record = await sendAndRecord({
-      ...{ id: name, operation: 'create', group: 'admissionregistration.k8s.io', version: 'v1' },
-      ...{ resource: 'validatingadmissionpolicies', object, dryRun: true, expect: { outcome: 'rejected' } },
+      id: name, operation: 'create', group: 'admissionregistration.k8s.io', version: 'v1',
+      resource: 'validatingadmissionpolicies', object, dryRun: true, expect: { outcome: 'rejected' },
     })
     const [expected, actual] = [record.seen.message, simulateRequest(base, record).message]
     return expected === actual ? [] : [`server: ${expected}\n  ours: ${actual}`]

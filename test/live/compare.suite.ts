@@ -140,7 +140,7 @@ it('compares a folder of manifests with the cluster by dry run, without writing'
 
 it('reports a missing path', async () => {
   const drift = app.client.open('compare.drift', {
-    ...{ context, path: join(folder, 'missing'), namespace: '', rules },
+    context, path: join(folder, 'missing'), namespace: '', rules,
   })
   const result = await drift.until(({ phase }) => phase === 'failed')
   expect(result.error).toMatchObject({ kind: 'badConfig', reason: 'ENOENT' })
@@ -168,9 +168,9 @@ it.each([
     '{apiVersion: v1, kind: Secret, stringData: {b: [hunter2]}}',
     /stringData.b: expected string/,
   ],
-])('explains a rejected %s of a Secret without leaking values', async (patchType, body, expectedMessage) => {
+])('explains a rejected Secret patch without leaking values (%s)', async (patchType, body, expectedMessage) => {
   const { error } = await app.client.call('explorer.call', {
-    ...{ context, body, accept: '', contentType: `application/${patchType}`, reveal: false },
+    context, body, accept: '', contentType: `application/${patchType}`, reveal: false,
     operation: 'PATCH /api/v1/namespaces/{namespace}/secrets/{name}',
     values: Object.entries({ namespace: 'shop', name: 'one', dryRun: 'All', fieldManager: 'test' }),
   })

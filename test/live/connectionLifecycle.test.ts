@@ -278,7 +278,7 @@ it('updates discovery and open lists when a CRD is changed, deleted and recreate
   discovery.close()
 })
 
-it('reconnects many contexts after a sleep with a bounded number of requests', async () => {
+it('reconnects many contexts after the process is suspended, with a bounded number of requests', async () => {
   const openViews: { readonly view: WatchedView; readonly kind: string }[] = []
   for (let index = 0; index < contextCount; index++) {
     const { id } = await gatehouse.openContext(`extra-${index}`)

@@ -7,7 +7,7 @@ import { sharedCluster } from './sharedCluster.ts'
 const runCli = warmCli()
 const timeoutMs = 60_000
 
-it('reports an Ingress in every view while a NetworkPolicy blocks its backend', async ({
+it('reports an Ingress in the problem list, map and CLI while a NetworkPolicy blocks its backend', async ({
   onTestFinished,
 }) => {
   const cluster = sharedCluster()

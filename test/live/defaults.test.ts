@@ -34,9 +34,7 @@ const randomQueries = (size: number, invalidRate = 0): readonly DefaultsQuery[] 
 
 /** Removes `timeAdded`, which the server sets to the current time. */
 function withoutTimeAdded(value: unknown): unknown {
-  return JSON.parse(JSON.stringify(value), function (this: unknown, key, fieldValue) {
-    return key === 'timeAdded' ? undefined : fieldValue
-  })
+  return JSON.parse(JSON.stringify(value), (key, fieldValue) => (key === 'timeAdded' ? undefined : fieldValue))
 }
 
 /** Returns the differences from the oracle for each object. */
@@ -89,7 +87,7 @@ function toConversionQueries(queries: readonly DefaultsQuery[]): readonly Requir
 }
 
 describe('defaulting performance', () => {
-  it('applies defaults to a Deployment', () => {
+  it('measures the time to apply defaults to a Deployment', () => {
     const container = {
       name: 'web',
       image: 'shop/web:1',
@@ -181,7 +179,7 @@ describe('built-in types compared with upstream', () => {
     expect(stdout === readFileSync(generatedFile, 'utf8')).toBe(true)
   })
 
-  it('matches on every object', () => {
+  it('reports that all objects in the decoding tests above matched', () => {
     reportFigure('admission.defaults.oracle', `${totalMatches}/${totalCount}`, 'objects', 'all')
     expect(totalCount).toBeGreaterThan(1000)
     expect(totalMatches).toBe(totalCount)

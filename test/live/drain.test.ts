@@ -104,7 +104,7 @@ beforeAll(async () => {
   harness = await startEngine()
   await harness.execute({ type: 'cordon' }, node('node-2'))
   await harness.cluster.apply(objects)
-  await eventually('all pods run on the node that is drained', async () => {
+  await eventually('all Pods are ready on node-1', async () => {
     const pods = await listPods('')
     return pods.filter(isReady).length === 13
   })
@@ -154,14 +154,14 @@ it('explains in the plan which Pods will not be evicted, and skips them', async 
     /info: PodDisruptionBudget web \(minAvailable: 2\) allows evicting 1 of 3 Pods at a time/,
     /node-1 will be cordoned first/,
   ]
-  const missing = expected.filter(text => !text.test(summary))
+  const missing = expected.filter(pattern => !pattern.test(summary))
   reportFigure(
     'operations.drainExplained',
     `${expected.length - missing.length}/${expected.length}`,
     'reasons',
     'all',
   )
-  expect([missing, summary]).toEqual([[], summary])
+  expect(missing, summary).toEqual([])
   const forcedPlan = await harness.plan(
     drain({ deleteEmptyDir: true, deleteUnmanaged: true }),
     node('node-1'),
@@ -286,7 +286,7 @@ spec: {nodeName: node-2, terminationGracePeriodSeconds: 1, containers: [{name: m
 `
 const drainFinalizerPods = drain({ podSelector: 'app=finalizer', deleteUnmanaged: true, timeout: 1 })
 
-it('nothing is evicted from a node that is not cordoned', async () => {
+it('evicts nothing if the node is uncordoned after planning', async () => {
   await harness.cluster.apply(podWithFinalizer('first'))
   await harness.execute({ type: 'cordon' }, node('node-2'))
   const plan = await harness.plan(drainFinalizerPods, node('node-2'))

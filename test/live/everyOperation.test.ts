@@ -269,14 +269,14 @@ it('every operation succeeds, except for the expected failures', async () => {
   // The core group has all the special cases: proxies, streams, tokens and evictions.
   const isCore = ([first]: readonly ApiOperationSummary[]): boolean => first?.group === ''
   const allGroups = groupByResource()
-  const nonCoreGroups = allGroups.filter(group => !isCore(group))
+  const nonCoreGroups = allGroups.filter(batch => !isCore(batch))
   const selected = new Set([...allGroups.filter(isCore), ...sampled(nonCoreGroups, 6)])
-  const groups = allGroups.filter(group => selected.has(group))
+  const groups = allGroups.filter(batch => selected.has(batch))
   const total = groups.flat().length
   const failures: Failure[] = []
   const runWorker = async (): Promise<void> => {
-    for (let group = groups.shift(); group !== undefined; group = groups.shift())
-      failures.push(...(await runGroup(group)))
+    for (let batch = groups.shift(); batch !== undefined; batch = groups.shift())
+      failures.push(...(await runGroup(batch)))
   }
   await Promise.all(Array.from({ length: 4 }, runWorker))
   const isExpected = ({ id, reason }: Failure): boolean =>

@@ -243,7 +243,7 @@ describe('persistent errors', () => {
     reportFigure('recovery.login', await waitForRecovery(name), 'ms', '<= 5000')
   })
 
-  it('403: reports the denied verb, resource and scope', async () => {
+  it('403: reports the denied action and its scope', async () => {
     await reconnectWithFaults({ action: 'status', status: 403, match: configMapRequests })
     const { error } = await waitForPhase('denied')
     expect(error.resource).toBe('list configmaps in all namespaces')

@@ -94,7 +94,7 @@ function binding(actions: string): string {
   return `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: example}, spec: {policyName: p, validationActions: ${actions}}}`
 }
 
-it('flags exactly the declarations that the server rejects', async () => {
+it('flags exactly the manifests that the server rejects', async () => {
   const cases = declarations.map(([title, yaml, isValid], index) => {
     const name = `example-${index}`
     return { title, yaml: yaml.replace('name: example', `name: ${name}`), isValid, name }

@@ -15,7 +15,7 @@ interface Report {
   readonly skipped: readonly { readonly resource: string }[]
 }
 
-describe('health on the realistic cluster', () => {
+describe('health on a cluster with typical workloads', () => {
   let cluster: Cluster
 
   beforeAll(() => {
@@ -34,7 +34,7 @@ describe('health on the realistic cluster', () => {
     return { code, ...(JSON.parse(stdout) as Report) }
   }
 
-  it('finds nothing wrong, and does not read Secrets or ConfigMaps', async () => {
+  it('reports no unhealthy objects, and omits Secrets and ConfigMaps', async () => {
     const { code, items, skipped } = await runHealth('-A')
     expect(items.filter(item => item.health !== 'healthy' && item.health !== 'none')).toEqual([])
     expect({ code, skipped }).toEqual({ code: 0, skipped: [] })
@@ -59,17 +59,13 @@ describe('health on the realistic cluster', () => {
         return app.client.open('tables.view', tableViewParams(context, { group, version, resource }))
       }
       for (const path of [
-        ...[
-          '/v1/nodes',
-          'apps/v1/replicasets',
-          'discovery.k8s.io/v1/endpointslices',
-          'autoscaling/v2/horizontalpodautoscalers',
-        ],
-        ...[
-          'apiregistration.k8s.io/v1/apiservices',
-          'apiextensions.k8s.io/v1/customresourcedefinitions',
-          'gateway.networking.k8s.io/v1/httproutes',
-        ],
+        '/v1/nodes',
+        'apps/v1/replicasets',
+        'discovery.k8s.io/v1/endpointslices',
+        'autoscaling/v2/horizontalpodautoscalers',
+        'apiregistration.k8s.io/v1/apiservices',
+        'apiextensions.k8s.io/v1/customresourcedefinitions',
+        'gateway.networking.k8s.io/v1/httproutes',
       ]) {
         const { items } = await runHealth(`${path.split('/')[2]} -A`)
         const stream = openTable(path)
@@ -93,21 +89,11 @@ describe('health on the realistic cluster', () => {
       const patch = JSON.stringify({
         status: { conditions: [{ type: 'Ready', status: 'False', reason: 'DiskFailed' }] },
       })
-      await cluster.kubectl([
-        'patch',
-        'database',
-        'orders',
-        '-n',
-        'data',
-        '--subresource=status',
-        '--type=merge',
-        '-p',
-        patch,
-      ])
+      const patchArgs = ['patch', 'database', 'orders', '-n', 'data', '--subresource=status', '--type=merge']
+      await cluster.kubectl([...patchArgs, '-p', patch])
       const { rows } = await databases.until(frame => frame.rows[0]?.health?.state === 'degraded')
       expect(rows[0]?.cells.at(-1)).toBe('2/2, DiskFailed')
       expect((await runHealth('database orders -n data')).code).toBe(1)
-      const patchArgs = ['patch', 'database', 'orders', '-n', 'data', '--subresource=status', '--type=merge']
       await cluster.kubectl([...patchArgs, '-p', JSON.stringify({ status })])
       await databases.until(frame => frame.rows[0]?.health?.state === 'healthy')
     } finally {

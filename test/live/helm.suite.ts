@@ -183,7 +183,7 @@ describe('changed and unreadable releases', () => {
     expect(JSON.stringify(value)).not.toContain(btoa('rotated'))
   })
 
-  it('reports unreadable objects as unknown for a user with rights in one namespace', async () => {
+  it('reports unreadable objects as unknown for a user with permissions in one namespace', async () => {
     const rules = [{ apiGroups: [''], resources: ['secrets', 'services'], verbs: ['get', 'list', 'watch'] }]
     await kubectl(`patch role team -n shop -p ${JSON.stringify({ rules })}`)
     const team = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })

@@ -37,14 +37,9 @@ const webhook = (overrides: object = {}) =>
   admissionObject('ValidatingWebhookConfiguration', 'hook', {
     webhooks: [
       {
-        ...{
-          name: 'hook.example.com',
-          sideEffects: 'None',
-          admissionReviewVersions: ['v1'],
-          failurePolicy: 'Ignore',
-        },
+        name: 'hook.example.com', sideEffects: 'None', admissionReviewVersions: ['v1'], failurePolicy: 'Ignore',
         clientConfig: { service: { namespace: 'one', name: 'absent' } },
-        ...{ rules: [rule], namespaceSelector, ...overrides },
+        rules: [rule], namespaceSelector, ...overrides,
       },
     ],
   })
@@ -56,7 +51,7 @@ const configMap = (name: string, max: string) => ({
 })
 const podSpec = { containers: [{ name: 'app', image: 'app:1' }] }
 const deployment = (namespace: string, name: string, replicas: number) => ({
-  ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { namespace, name } },
+  apiVersion: 'apps/v1', kind: 'Deployment', metadata: { namespace, name },
   spec: {
     replicas,
     paused: true,
@@ -77,18 +72,8 @@ beforeAll(async () => {
       { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'one', labels: { guarded: 'yes' } } },
       { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'two' } },
       { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'bare', namespace: 'default' }, spec: podSpec },
-      ...[
-        deployment('one', 'small', 1),
-        deployment('one', 'large', 4),
-        deployment('two', 'huge', 9),
-        deployment('default', 'web', 1),
-      ],
-      ...[
-        configMap('limits', '5'),
-        policy('limit', limitExpression, { paramKind }),
-        binding('limit', 'Deny', { paramRef }),
-        webhook(),
-      ],
+      deployment('one', 'small', 1), deployment('one', 'large', 4), deployment('two', 'huge', 9), deployment('default', 'web', 1),
+      configMap('limits', '5'), policy('limit', limitExpression, { paramKind }), binding('limit', 'Deny', { paramRef }), webhook(),
     ]),
   )
   app = await startWriteHarness(cluster.kubeconfig)
@@ -144,7 +129,7 @@ it('notes that a Pod rule may affect workloads that currently have no Pods', asy
   expect(gaps).toEqual([expect.stringContaining('Workloads that have no Pods now')])
 })
 
-it('shows that a typo denies every matched object', async () => {
+it('shows that a policy with a misspelled field denies every matched object', async () => {
   const impact = await getApplyImpact(policy('typo', 'object.spec.replicaz >= 3'), binding('typo', 'Deny'))
   expect(impact.gaps).toEqual([])
   expect(impact.effects[0]).toMatchObject({
@@ -297,16 +282,16 @@ it('prints the impact on standard error in diff and a dry run, but not in apply 
 })
 
 it('warns of a lockout in the CLI when the user can read only the changed namespace', async () => {
-  const object = (kind: string, rest: object) => ({
+  const rbacObject = (kind: string, rest: object) => ({
     apiVersion: 'rbac.authorization.k8s.io/v1',
     kind,
     metadata: { name: 'owner', namespace: 'two' },
     ...rest,
   })
   const ownerBinding = (name: string) =>
-    object('RoleBinding', { roleRef: { kind: 'Role', name: 'owner' }, subjects: [{ kind: 'User', name }] })
+    rbacObject('RoleBinding', { roleRef: { kind: 'Role', name: 'owner' }, subjects: [{ kind: 'User', name }] })
   const rules = [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }]
-  await cluster.apply(joinDocuments([object('Role', { rules }), ownerBinding('team')]))
+  await cluster.apply(joinDocuments([rbacObject('Role', { rules }), ownerBinding('team')]))
   const kubeconfig = cluster.userKubeconfig('team')
   const canIPatchArgs = ['--kubeconfig', kubeconfig, 'auth', 'can-i', 'patch', 'rolebindings', '-n', 'two']
   await eventually('the role is granted', async () => (await cluster.kubectl(canIPatchArgs)).code === 0)

@@ -86,7 +86,7 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
     await expectProblem(/^Deployment slowtest/, { chain: names('slow-1', 'slow-2'), blocksRequests: true })
   })
 
-  it('blames the policy that denies the removal of a finalizer', async () => {
+  it('reports the policy that denies the removal of a finalizer', async () => {
     await apply('incidents/job.yaml')
     await kubectl('get pods -n batch', { until: 'Running' })
     await apply('incidents/job-policy.yaml')
@@ -99,7 +99,7 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
     })
   })
 
-  it('blames a dead UPDATE webhook for a terminating PVC', async () => {
+  it('reports an unreachable UPDATE webhook as the cause of a stuck PVC deletion', async () => {
     await apply('incidents/namespace-webhook.yaml', text =>
       text
         .replaceAll('retired', 'claims')
@@ -121,7 +121,7 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
     await expectProblem(/^PersistentVolumeClaim claims/, { chain: names('claims-operator', 'operator') })
   })
 
-  it('blames a dead DELETE webhook for a terminating namespace', async () => {
+  it('reports an unreachable DELETE webhook as the cause of a stuck namespace deletion', async () => {
     await apply('incidents/namespace-webhook.yaml')
     await kubectl('delete cm settings -n retired --dry-run=server', { until: 'failed calling' })
     await kubectl('delete ns retired --wait=false')
@@ -199,7 +199,9 @@ it('filters `gatehouse problems` by namespace', async () => {
   // Delete these webhooks first: the CLI cannot tell when they failed and would report an incomplete result.
   await kubectl('delete mutatingwebhookconfigurations slow-1 slow-2')
   expect(await gatehouse('problems -n retired')).toMatchObject({
-    ...{ code: 1, version: 1, incomplete: [] },
+    code: 1,
+    version: 1,
+    incomplete: [],
     problems: [
       {
         cause: { apiVersion: 'v1', kind: 'Service', namespace: 'retired', name: 'operator' },

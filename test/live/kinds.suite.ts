@@ -20,7 +20,7 @@ afterAll(async () => {
   await team?.stop()
 })
 
-it('the API server accepts every starter manifest, and the registry knows the plural of every kind', async () => {
+it('the API server accepts every starter manifest, and registered plurals resolve to their kinds', async () => {
   const { id } = await admin.openContext()
   const { resources } = await admin.client
     .open('resources.discovery', { context: id })

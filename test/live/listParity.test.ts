@@ -131,8 +131,8 @@ it('updates the columns of an open list when its CRD changes', async () => {
 
 it('an initially empty list matches kubectl after an object is added', async () => {
   const { id } = await app.openContext()
-  const kind = { group: '', version: 'v1', resource: 'replicationcontrollers' }
-  const emptyView = watchView(onFrame => app.client.open('tables.view', tableViewParams(id, kind), onFrame))
+  const resource = { group: '', version: 'v1', resource: 'replicationcontrollers' }
+  const emptyView = watchView(onFrame => app.client.open('tables.view', tableViewParams(id, resource), onFrame))
   await emptyView.stream.until(isLive)
   expect(emptyView.receiver.frame?.total).toBe(0)
   await cluster.apply(`

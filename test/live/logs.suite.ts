@@ -101,11 +101,11 @@ describe('a single Pod', () => {
   })
 
   it('waits for a missing Pod and starts streaming automatically', async () => {
-    const { stream } = open(objectTarget('pods', 'later'))
+    const { stream } = open(objectTarget('pods', 'delayed'))
     await stream.until(update => update.sources.length === 0 && update.problems.length === 0)
     const releaseFile = join(app.dataFolder, 'release-init')
     const prepare = `echo preparing; until [ -e '${releaseFile}' ]; do sleep 0.1; done`
-    await createPod(cluster, 'later', {
+    await createPod(cluster, 'delayed', {
       initContainers: [{ name: 'prepare', command: shell(prepare) }],
       containers: [{ name: 'app', command: shell('echo started; sleep 1000') }],
     })
@@ -114,7 +114,7 @@ describe('a single Pod', () => {
     const frame = await stream.until(update => textsOf(update).includes('started'))
     expect(frame.sources.map(({ container }) => container)).toEqual(['app'])
     stream.close()
-    const allContainers = open(objectTarget('pods', 'later'), { isAll: true })
+    const allContainers = open(objectTarget('pods', 'delayed'), { isAll: true })
     const combinedFrame = await allContainers.stream.until(update => textsOf(update).length === 2)
     expect(textsOf(combinedFrame)).toEqual(['preparing', 'started'])
     expect(combinedFrame.sources.map(({ kind }) => kind)).toEqual(['init', 'container'])

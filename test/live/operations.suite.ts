@@ -36,14 +36,14 @@ const refTo = (resource: string, name: string): ObjectRef => harness.ref(resourc
 const node = (name: string): ObjectRef => harness.ref('nodes', name)
 
 interface Case {
-  readonly operation: () => Operation
+  readonly operation: Operation
   readonly target: () => ObjectRef
   /** Checks the state of the server after the operation. */
   readonly verify: (object: KubeObject | null, run: Run) => unknown
 }
 
 const testCase = (operation: Operation, target: () => ObjectRef, verify: Case['verify']): Case => ({
-  operation: () => operation,
+  operation,
   target,
   verify,
 })
@@ -273,20 +273,19 @@ it('every operation has its planned effect on the server', async () => {
   const types = operationSchema.options.map(({ shape }) => shape.type.value)
   // Drain is tested in a separate file.
   const untested = types.filter(
-    type => type !== 'drain' && !cases.some(entry => entry.operation().type === type),
+    type => type !== 'drain' && !cases.some(entry => entry.operation.type === type),
   )
   expect(untested).toEqual([])
   const failures: string[] = []
   for (const { operation, target, verify } of cases) {
-    const request = operation()
     try {
-      const run = await harness.execute(request, target())
+      const run = await harness.execute(operation, target())
       const [step] = run.steps
       if (run.phase !== 'done' || step?.phase !== 'done') throw new Error(step?.error?.message ?? step?.phase)
       await verify(await harness.find(target()), run)
     } catch (error) {
       failures.push(
-        `${request.type} ${target().resource.resource}: ${error instanceof Error ? error.message : JSON.stringify(error)}`,
+        `${operation.type} ${target().resource.resource}: ${error instanceof Error ? error.message : JSON.stringify(error)}`,
       )
     }
   }

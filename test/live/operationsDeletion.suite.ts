@@ -140,17 +140,17 @@ it('warns that deleting a Job orphans its Pods by default', async () => {
 
 it("counts a namespace's objects, requires typed confirmation and explains a stuck deletion", async () => {
   await harness.cluster.apply(stuckNamespaceObjects)
-  await waitForRootCa('full')
-  const target = harness.ref('namespaces', 'full')
+  await waitForRootCa('stuck')
+  const target = harness.ref('namespaces', 'stuck')
   const plan = await harness.plan(deleteOperation(), target)
-  expect(consequenceText(plan)).toMatch(/All objects in namespace full will be deleted: .*3 ConfigMaps/)
+  expect(consequenceText(plan)).toMatch(/All objects in namespace stuck will be deleted: .*3 ConfigMaps/)
   expect(consequenceText(plan)).toMatch(/The data in 1 PVC will be lost because the reclaim policy is Delete/)
   expect(consequenceText(plan)).toMatch(
     /Finalizer test\.dev\/hold blocks deletion of 1 ConfigMap until it is removed by an unknown controller/,
   )
-  expect(plan.confirmation?.text).toBe('full')
+  expect(plan.confirmation?.text).toBe('stuck')
   await expect(
-    harness.engine.handlers['writes.send']({ plan: plan.id, typed: 'ful' }, signal),
+    harness.engine.handlers['writes.send']({ plan: plan.id, typed: 'stuc' }, signal),
   ).rejects.toMatchObject({ body: { kind: 'invalid' } })
   expect((await harness.execute(deleteOperation(), target)).phase).toBe('done')
   const explainStuck = () =>
@@ -169,7 +169,7 @@ it("counts a namespace's objects, requires typed confirmation and explains a stu
   const discoveryCause = explanation?.causes.find(({ text }) => text.includes('API discovery failed'))
   expect(discoveryCause?.refs.map(({ ref }) => ref.name)).toEqual(['v1.broken.test.dev'])
   const configMapExplanation = await harness.engine.handlers['operations.stuck'](
-    { context: harness.context, ref: harness.ref('configmaps', 'blocked', 'full') },
+    { context: harness.context, ref: harness.ref('configmaps', 'blocked', 'stuck') },
     signal,
   )
   expect(configMapExplanation?.finalizers).toMatchObject([
@@ -178,7 +178,7 @@ it("counts a namespace's objects, requires typed confirmation and explains a stu
   // Unblock the deletion by removing the finalizer and the unavailable APIService.
   const finalizerPlan = await harness.plan(
     { type: 'removeFinalizers', finalizers: ['test.dev/hold'] },
-    harness.ref('configmaps', 'blocked', 'full'),
+    harness.ref('configmaps', 'blocked', 'stuck'),
   )
   expect(finalizerPlan.confirmation?.text).toBe('blocked')
   expect(consequenceText(finalizerPlan)).toMatch(
@@ -399,34 +399,34 @@ spec:
 const stuckNamespaceObjects = `
 apiVersion: v1
 kind: Namespace
-metadata: {name: full}
+metadata: {name: stuck}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: blocked, namespace: full, finalizers: [test.dev/hold]}
+metadata: {name: blocked, namespace: stuck, finalizers: [test.dev/hold]}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: other, namespace: full}
+metadata: {name: other, namespace: stuck}
 ---
 apiVersion: v1
 kind: PersistentVolume
-metadata: {name: full-data}
+metadata: {name: stuck-data}
 spec:
   capacity: {storage: 1Gi}
   accessModes: [ReadWriteOnce]
   persistentVolumeReclaimPolicy: Delete
   storageClassName: ""
-  claimRef: {namespace: full, name: data}
+  claimRef: {namespace: stuck, name: data}
   hostPath: {path: /tmp/unused}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
-metadata: {name: data, namespace: full}
+metadata: {name: data, namespace: stuck}
 spec:
   accessModes: [ReadWriteOnce]
   storageClassName: ""
-  volumeName: full-data
+  volumeName: stuck-data
   resources: {requests: {storage: 1Gi}}
 ---
 apiVersion: apiregistration.k8s.io/v1
@@ -437,7 +437,7 @@ spec:
   version: v1
   groupPriorityMinimum: 100
   versionPriority: 100
-  service: {namespace: full, name: missing}
+  service: {namespace: stuck, name: missing}
   insecureSkipTLSVerify: true
 `
 

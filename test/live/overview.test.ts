@@ -24,7 +24,7 @@ const countsByState = (tallies: readonly Tally[] | undefined) =>
 const findWorkload = (overview: Overview, kind: string) =>
   overview.workloads.find(({ source }) => source.kind === kind)
 
-it('a real server reports its version, health checks and certificates', async () => {
+it('reports the version, health checks and certificates of the API server', async () => {
   const { id } = await adminApp.openContext()
   const stream = adminApp.client.open('overview.controlPlane', { context: id })
   const { server, health, certificates } = await stream.until(

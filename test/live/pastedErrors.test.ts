@@ -114,7 +114,7 @@ const latestTagRule = rule('images', 'validations[1]')
 const restrictedViolations =
   'namespaces /strict, allowPrivilegeEscalation != false, unrestricted capabilities, runAsNonRoot != true, seccompProfile'
 
-const cases: readonly (readonly [string, () => Promise<string>, ...string[]])[] = [
+const cases: readonly (readonly [name: string, produceError: () => Promise<string>, ...expected: string[]])[] = [
   ['a static message', configMapError('short'), keysRule(0)],
   ['a message that starts with another rule’s message', configMapError('long'), keysRule(1)],
   ['a rule without a message', configMapError('bare'), keysRule(2)],

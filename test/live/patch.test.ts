@@ -167,7 +167,7 @@ describe('patches and schemas compared with upstream', () => {
   let total = 0
   let matched = 0
 
-  it.each(['json', 'apply', 'custom'] as const)('agrees on documents, errors and warnings: %s', kind => {
+  it.each(['json', 'apply', 'custom'] as const)('matches upstream for "%s" queries', kind => {
     const random = new SeededRandom(20260101)
     const queries = Array.from({ length: 1500 }, () => generators[kind](random))
     const expected = queryOracle(queries)

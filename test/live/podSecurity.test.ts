@@ -220,7 +220,7 @@ describe('admission plugins compared with upstream', () => {
     expectNoMismatches('admission.limits.oracle', 'pods', mismatches, queries.length)
   })
 
-  it('charges pods to a quota as the server does', () => {
+  it('returns the same ResourceQuota denials for Pods', () => {
     const generator = new PodGenerator(44)
     const quotaResources = [
       'pods',

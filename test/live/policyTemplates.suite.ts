@@ -112,7 +112,7 @@ async function dryRunWarnings(object: object): Promise<string> {
 }
 
 it.each(policyTemplates)(
-  '$name type-checks and warns about violations only',
+  '$name type-checks and warns only about violating objects',
   async ({ name, group, resources }) => {
     const resource = {
       group: 'admissionregistration.k8s.io',

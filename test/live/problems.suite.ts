@@ -59,14 +59,14 @@ describe('problems and maps on a realistic cluster', () => {
     stream.close()
   })
 
-  it('groups the applications, also for a user with one namespace', async () => {
+  it('groups objects by application for an admin and for a user limited to one namespace', async () => {
     const teamApp = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
     const fetchGroups = async ({ client }: RunningApp, id: string) => {
       const scope = { type: 'namespace', namespace: '' } as const
       const map = await client
         .open('graph.map', { context: id, scope, options: mapOptions })
         .until(({ complete }) => complete, timeout)
-      return map.groups.map(({ application, title, state }) => `${application?.source} ${title} ${state}`)
+      return map.groups.map(({ application, title, state }) => `${application?.source ?? 'no application'} ${title} ${state}`)
     }
     try {
       const releases = ['checkout', 'redis', 'storefront'].map(name => `Helm release ${name} healthy`)
@@ -74,7 +74,7 @@ describe('problems and maps on a realistic cluster', () => {
         expect.arrayContaining([...releases, 'Argo CD search healthy', 'Flux Kustomization blog healthy']),
       )
       const { id } = await teamApp.openContext()
-      expect((await fetchGroups(teamApp, id)).filter(group => !group.startsWith('undefined'))).toEqual(
+      expect((await fetchGroups(teamApp, id)).filter(group => !group.startsWith('no application'))).toEqual(
         releases,
       )
       const { problems, unreadable } = await teamApp.client
@@ -121,7 +121,7 @@ describe('problems and maps on a realistic cluster', () => {
       ])
     })
 
-    it('reports only the injected failures and ranks blocked requests first', () => {
+    it('reports only the injected failures and ranks those that block requests first', () => {
       expect(reportedProblems.map(causeOf).sort()).toEqual(
         failureCases.map(({ responsible }) => responsible).sort(),
       )

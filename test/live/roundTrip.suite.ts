@@ -53,7 +53,7 @@ afterAll(async () => {
 })
 
 describe.skipIf(!hasCorpus)('manifests from public projects', () => {
-  it("change by exactly one line when edited, and their dry runs match kubectl's", async () => {
+  it("editing one value changes exactly one line, and the dry run matches kubectl's", async () => {
     const allFiles = readdirSync(corpusFolder, { recursive: true, encoding: 'utf8' })
       .filter(file => !file.endsWith('.md') && statSync(join(corpusFolder, file)).isFile())
       .sort()

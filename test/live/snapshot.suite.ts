@@ -233,8 +233,8 @@ it('returns the same table columns and cells as the real server for every kind',
         mismatches.push({
           resource,
           name,
-          ours: [row.cells, row.conditions],
-          theirs: [expectedRow.cells, expectedRow.conditions],
+          actual: [row.cells, row.conditions],
+          expected: [expectedRow.cells, expectedRow.conditions],
         })
       rowCount++
     }
@@ -317,7 +317,7 @@ it.concurrent.each([
     'watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&timeoutSeconds=1',
   ],
   ['a table, without sendInitialEvents', tableAccept, 'watch=1&timeoutSeconds=1'],
-])('a watch of %s sends the same events as the real server', async (_, accept, query) => {
+])('sends the same watch events as the real server (%s)', async (_, accept, query) => {
   const readEvents = async (request: Query, path: string) => {
     const response = await request(`${path}?${query}`, accept)
     // Ignore bookmarks after the initial events, because their timing is arbitrary.
@@ -366,7 +366,7 @@ it.each([
   ['/api/v1/pods?continue=abc', 'application/json', 'message'],
   ['/api/v1/pods', 'text/csv', 'message'],
   ['/api/v1/pods', metadataAccept, 'message'],
-])('%s as %s fails as on the real server', async (path, accept, ignoredField = '') => {
+])('returns the same error as the real server for %s (Accept: %s)', async (path, accept, ignoredField = '') => {
   const pick = ({ code, reason, message, details }: Status) => ({
     code,
     reason,

@@ -16,7 +16,7 @@ beforeAll(async () => {
 })
 afterAll(() => installation?.remove())
 
-it('contains only the bundles and the launcher', () => {
+it('contains only the bundles, launcher and package metadata, and is under 5 MiB', () => {
   expect(installation.files.filter(file => !file.startsWith('dist/')).sort()).toEqual([
     'LICENSE',
     'README.md',

@@ -83,7 +83,7 @@ const catchError = (promise: Promise<unknown>): Promise<AppErrorBody> =>
   )
 
 describe('a shell', () => {
-  it('uses the best available shell in the default container and reports its exit code', async () => {
+  it('starts in the default container, reports its exit code and can be reopened', async () => {
     const terminal = await terminals.open(shell)
     const opened = await terminal.waitFor(({ phase }) => phase === 'open')
     expect(opened).toMatchObject({ container: 'second', isTty: true, canReopen: false })
@@ -117,7 +117,7 @@ describe('a shell', () => {
     await terminal.close()
   })
 
-  it('replays its output to later readers from any offset', async () => {
+  it('replays its output to a later reader from the requested offset', async () => {
     const terminal = await terminals.open(commandTarget('sh', '-c', 'seq 1 1000; sleep 1000'))
     await terminal.waitForText('1000\r\n')
     const lateReader = terminals.openReader(terminal.id, 2)
@@ -262,7 +262,7 @@ it('does not block a process without a reader, and reports discarded output', as
   await terminal.close()
 })
 
-it('randomly dropped connections end in a defined state and leak nothing', {
+it('reports randomly dropped connections as lost or failed, without leaks', {
   timeout: 300_000 + disconnectCount * 3000,
 }, async () => {
   console.log(`GATEHOUSE_STREAM_SEED=${seed} reproduces this run`)
@@ -419,7 +419,7 @@ describe('debugging', () => {
     await terminal.close()
   })
 
-  it('a node debug Pod outlives its terminal and is listed until it is removed', async () => {
+  it('lists a node debug Pod that outlives its terminal until the Pod is removed', async () => {
     const list = direct.client.open('terminals.list', {})
     const opened = await direct.client.call('terminals.openDebug', { plan: (await plan(node)).id, ...size })
     const terminal = terminals.openReader(opened.id)
@@ -450,12 +450,12 @@ describe('debugging', () => {
     await terminal.close()
   })
 
-  it('reports a server rejection before writing anything', async () => {
+  it('reports an invalid target container in the plan', async () => {
     const { problem, result } = await plan({ ...container, target: 'none' })
     expect([problem?.kind, result]).toEqual(['invalid', null])
   })
 
-  it('a read-only context disconnects terminals and rejects new ones', async () => {
+  it('disconnects terminals and rejects new ones when the context becomes read-only', async () => {
     const debugPlan = await plan(node)
     const before = await podNames()
     const runningTerminal = await terminals.open(shell)

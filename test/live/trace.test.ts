@@ -99,13 +99,13 @@ it('prediction and dry run agree', async () => {
 })
 
 it.each([
-  ['to an existing object requires patch', configMap('stored', { frozen: 'yes' }), 'allowed'],
-  ['of a new object also requires create', configMap('new'), 'denied'],
-] as const)('an apply %s', async (_title, object, verdict) => {
+  ['can apply to an existing object', configMap('stored', { frozen: 'yes' }), 'allowed'],
+  ['cannot apply a new object', configMap('new'), 'denied'],
+] as const)('a user with patch but not create permission %s', async (_title, object, verdict) => {
   const file = join(cluster.dir, 'applied.json')
   await writeFile(file, JSON.stringify(object))
-  const apply = ['apply', '--server-side', '--force-conflicts', '--dry-run=server', '-f', file]
-  const applied = await cluster.kubectl([...apply, '--as', 'patcher'])
+  const applyArgs = ['apply', '--server-side', '--force-conflicts', '--dry-run=server', '-f', file]
+  const applied = await cluster.kubectl([...applyArgs, '--as', 'patcher'])
   expect([applied.code === 0, applied.stderr]).toEqual([verdict === 'allowed', expect.any(String)])
   const { output } = await trace(object, '--operation', 'patch', '--as', 'patcher')
   expect(output.verdict).toBe(verdict)
@@ -215,8 +215,8 @@ it('never requests a real token, and a dry-run deletion deletes nothing', async 
   expect(await app.client.call('admission.check', { context, query: query(roleTarget) })).toMatchObject({
     allowed: true,
   })
-  await cluster.kubectl(['get', 'configmap', 'stored', '-n', 'traced'])
-  await cluster.kubectl(['get', 'clusterrole', 'system:discovery'])
+  expect((await cluster.kubectl(['get', 'configmap', 'stored', '-n', 'traced'])).code).toBe(0)
+  expect((await cluster.kubectl(['get', 'clusterrole', 'system:discovery'])).code).toBe(0)
 })
 
 it('updates a trace when policies change', async () => {

@@ -210,7 +210,7 @@ it('copies a file into a directory and overwrites only when allowed', async () =
   expect(done.destination).toBe(remotePath('note'))
   expect(await readFile(remotePath('note'), 'utf8')).toBe('new')
 
-  await writeFile(localPath('note'), 'mine')
+  await writeFile(localPath('note'), 'local edit')
   const downloadRequest = { source: remotePath('note'), destination: join(folder, 'local') }
   expect((await waitForEnd(await start('fromContainer', downloadRequest))).reason).toMatchObject({
     reason: 'AlreadyExists',
@@ -337,9 +337,9 @@ it.each(['fromContainer', 'toContainer'] as const)(
       after = countFiles()
       return false
     })
-    const leftovers = Math.max(0, Math.floor((after - before) / disconnectCount))
-    reportFigure('transfers.leak', leftovers, 'open files per transfer', '0')
-    expect(leftovers).toBe(0)
+    const leaksPerTransfer = Math.max(0, Math.floor((after - before) / disconnectCount))
+    reportFigure('transfers.leak', leaksPerTransfer, 'open files per transfer', '0')
+    expect(leaksPerTransfer).toBe(0)
   },
 )
 
@@ -348,15 +348,15 @@ it('without tar, copies single files and reports an error for directories', asyn
   const withoutTar = { container: 'no-tar' }
   await expectCopied(
     'toContainer',
-    { source: localPath('single'), destination: remotePath('single one') },
+    { source: localPath('single'), destination: remotePath('single uploaded') },
     withoutTar,
   )
   await expectCopied(
     'fromContainer',
-    { source: remotePath('single one'), destination: localPath('single again') },
+    { source: remotePath('single uploaded'), destination: localPath('single downloaded') },
     withoutTar,
   )
-  expect(await readFile(localPath('single again'))).toEqual(await readFile(localPath('single')))
+  expect(await readFile(localPath('single downloaded'))).toEqual(await readFile(localPath('single')))
   for (const [direction, source] of [
     ['toContainer', localPath('tree')],
     ['fromContainer', remotePath('tree')],

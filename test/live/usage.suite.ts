@@ -112,8 +112,8 @@ async function expectSortedByUsage(): Promise<void> {
     sort: { column: 'CPU', descending: true },
   })
   // An update contains only the changed rows, but always all keys.
-  const waitForOrder = (names: string) =>
-    view.until(({ keys }) => keys.map(key => key.split('|').at(-1)).join() === names)
+  const waitForOrder = (order: string) =>
+    view.until(({ keys }) => keys.map(key => key.split('|').at(-1)).join() === order)
   // CPU in millicores: `plain` uses 7 × 12.3, just above `sidecar` with 6 × 12.3 + 7.
   await waitForOrder('plain,sidecar,with-init,pod-level,two')
   view.update({ sort: { column: 'Memory', descending: true } })
@@ -162,13 +162,13 @@ it('sends Prometheus only range queries, only after consent, and never in a read
       ref: { resource: pods, namespace: 'shop', name: 'plain' },
       range: '1h',
     })
-  const state = client.open('usage.prometheus', { context })
-  const result = await state.until(value => value.state === 'found')
+  const stream = client.open('usage.prometheus', { context })
+  const result = await stream.until(value => value.state === 'found')
   expect(result).toMatchObject({ approvedId: null, isReadOnly: false })
   await expect(fetchHistory()).rejects.toMatchObject({ body: { reason: 'NotAgreed' } })
   const service = 'monitoring/http:prometheus-operated:9090'
   await client.call('usage.approvePrometheus', { context, service })
-  await state.until(value => value.state === 'found' && value.approvedId === service)
+  await stream.until(value => value.state === 'found' && value.approvedId === service)
   const { series, times } = await fetchHistory()
   expect(times).toHaveLength(241)
   expect(series).toEqual([{ name: 'main', cpu: times.map(() => 250), memory: times.map(() => 250_000_000) }])
@@ -176,11 +176,11 @@ it('sends Prometheus only range queries, only after consent, and never in a read
   const before = prometheus.requests.length
   // `protectedIds` is the settings key for read-only contexts.
   await client.call('settings.change', { protectedIds: [context] })
-  await state.until(value => value.state === 'found' && value.isReadOnly)
+  await stream.until(value => value.state === 'found' && value.isReadOnly)
   await expect(fetchHistory()).rejects.toMatchObject({ body: { reason: 'ProtectedContext' } })
   expect(prometheus.requests.length).toBe(before)
   await client.call('settings.change', { protectedIds: [] })
-  state.close()
+  stream.close()
 })
 
 it("groups cluster events and lists an object's events individually", async () => {

@@ -130,7 +130,7 @@ describe('gatehouse trace', () => {
   })
 })
 
-it('marks a kind without rules as unmodeled', async () => {
+it('marks a kind without built-in validation rules as unmodeled', async () => {
   const isUnmodeled = async (manifest: JsonObject) =>
     (await comparer.compare(manifest, 'empty', null)).trace.steps.some(step => step.isUnmodeled)
   expect(await isUnmodeled({ apiVersion: 'v1', kind: 'Endpoints', metadata: { name: 'a' } })).toBe(true)

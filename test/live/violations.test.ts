@@ -224,7 +224,7 @@ it("an audit finds violations beyond a constraint's status limit", async () => {
   audit.close()
 })
 
-it('counts engine results toward the exit code only with --fail-on-engines', async () => {
+it('counts Kyverno and Gatekeeper results toward the exit code only with --fail-on-engines', async () => {
   const audit = (args: readonly string[], env = {}) =>
     runCli(['audit', '--kubeconfig', cluster.kubeconfig, ...args], { home: cluster.dir, env })
   const [byDefault, withEngines, withoutOpa] = await Promise.all([
@@ -249,7 +249,7 @@ it.each([
   ['a constraint', constraint(['two']), { denied: 1, uncovered: 25, allowed: 25 }],
   ['an added namespace label', namespace('two', 'yes'), { denied: 1 }],
   ['a removed namespace label', namespace('one', 'no'), { uncovered: 25 }],
-])('reviews the impact of %s', async (_, changed, expected) => {
+])('previews the impact of %s', async (_, changed, expected) => {
   const plan = await app.plan(toManifest([changed]), { method: apply(true) })
   const stream = app.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined)
   const { effects } = await waitFor<Impact>(stream, ({ state }) => state === 'done')
@@ -281,7 +281,7 @@ it('lists the rules that were not evaluated for one object, unless the engine re
   audit.close()
 })
 
-it('shows reports and forbidden kinds to a user limited to one namespace', async () => {
+it('shows a namespace-scoped user their own reports and notes which kinds are forbidden', async () => {
   const rbac = 'rbac.authorization.k8s.io'
   const binding = {
     roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'cluster-admin' },

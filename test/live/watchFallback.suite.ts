@@ -149,7 +149,7 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
     test.expect(output()).not.toMatch(/error|failed/)
   })
 
-  it('returns from polling to watching on a server that is only slow', async test => {
+  it('returns from polling to watching if watch responses are delayed but not buffered', async test => {
     const kubeconfig = await setUpGateway(
       'slow',
       (upstream, response, url) => {
@@ -167,18 +167,18 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
     let relay = passThrough
     const disconnectors: (() => void)[] = []
     const kubeconfig = await setUpGateway(
-      'moved',
+      'reconnect',
       (upstream, response, url) => {
         if (url.searchParams.has('watch')) disconnectors.push(() => response.destroy())
         relay(upstream, response, url)
       },
       test,
     )
-    const { modes, until } = await openList('moved', kubeconfig, test)
+    const { modes, until } = await openList('reconnect', kubeconfig, test)
     await test.expect.poll(() => modes.has('streaming') || modes.has('listWatch'), { timeout }).toBe(true)
     relay = bufferBody
     for (const disconnect of disconnectors) disconnect()
-    await applyConfigMap('moved', 'second')
+    await applyConfigMap('reconnect', 'second')
     await until('polling', 2)
   })
 })

@@ -185,7 +185,7 @@ describe('a Helm release', () => {
     })
   })
 
-  it('blocks upgrades while it is pending, and is a failure after ten minutes', async () => {
+  it('blocks upgrades while it is pending, and is reported as failed after ten minutes', async () => {
     await rewriteRevision('pending-upgrade', 1)
     await expect
       .poll(fetchLatest, pollOptions)
@@ -207,7 +207,7 @@ describe('a Helm release', () => {
     await expectCauses(await upgrade(), 'HelmRelease', 'probe')
   })
 
-  it('is found by the error in its description', async () => {
+  it('is identified from the error message of a failed upgrade', async () => {
     await rewriteRevision('deployed', 1)
     await writeFile(
       join(home(), 'chart/templates/all.yaml'),
@@ -231,7 +231,7 @@ describe('a conversion webhook without a Service', () => {
     error = await waitForError('create --dry-run=server -f -', 'conversion webhook', pool)
   })
 
-  it('is found from the error, with its root cause', async () => {
+  it('is identified from the error message, with the missing Service as the root cause', async () => {
     expect(await gatehouse('why', error)).toMatchObject({
       code: 0,
       causes: [

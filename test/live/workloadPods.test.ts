@@ -128,7 +128,7 @@ describe('a workload whose Pods will be denied', () => {
   it.each([
     ['by-policy', 'pods need a team label'],
     ['by-quota', 'must specify requests.cpu'],
-  ])('%s is allowed, but trace, diff and apply report why its Pods are denied', async (name, cause) => {
+  ])('reports in trace, diff and apply why the Pods of %s.yaml are denied', async (name, cause) => {
     const trace = await cli(['trace', '-f', file(name)])
     const failing = await cli(['trace', '-f', file(name), '--fail-on-pods', '--dry-run'])
     const diff = await cli(['diff', '-f', file(name)])
@@ -139,7 +139,7 @@ describe('a workload whose Pods will be denied', () => {
       expect(text).toContain(cause)
   })
 
-  it('by-webhook reports the webhook, and a dry run shows that it is unreachable', async () => {
+  it('names the matching webhook, and shows in a dry run that it is unreachable', async () => {
     const { code, stdout } = await cli(['trace', '-f', file('by-webhook'), '--fail-on-pods'])
     expect([code, stdout]).toEqual([3, expect.stringContaining('Depends on pods.guard.example.com.')])
     const [trace] = await runTrace(['-f', file('by-webhook'), '--dry-run'])
@@ -226,7 +226,7 @@ describe('documents that depend on earlier ones', () => {
     expect(results.map(({ status }) => status?.code)).toEqual([422, 404])
   })
 
-  it('lets diff see the namespace and ServiceAccount in the same manifests', async () => {
+  it('accounts for a Namespace and ServiceAccount in the input of diff', async () => {
     const complete = await cli(
       ['diff', '-f', '-'],
       [app, coreObject('Namespace', 'new'), coreObject('ServiceAccount', 'robot')],
@@ -286,7 +286,7 @@ describe('Pod verdicts and the real controllers', () => {
   const indexedScenarios = scenarios.map((item, index) => ({ ...item, index }))
 
   it.each(indexedScenarios.filter(({ cause }) => cause !== 'none'))(
-    "predicts the controller's error for a $kind blocked by $cause",
+    "predicts the controller's error for a $kind (cause: $cause)",
     ({ cause, object, index }) => {
       const controllerError = withoutPodName(findFailure(object.metadata.name))
       // A webhook's response is known only from a dry run.

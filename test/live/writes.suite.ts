@@ -114,9 +114,9 @@ it('reports field manager conflicts and supports forcing, omitting or releasing 
     { field: 'spec.replicas', managers: ['test'], draftValue: '3', liveValue: '2' },
     { field: 'spec.template.spec.containers[name=web].image', draftValue: 'nginx:2', liveValue: 'nginx:1' },
   ])
-  const replicas = [{ ref: ref(deployments, 'contested'), path: ['spec', 'replicas'] }]
+  const replicasField = [{ ref: ref(deployments, 'contested'), path: ['spec', 'replicas'] }]
   // Force the apply to take ownership of the image, but omit replicas so that its manager keeps it.
-  const partial = await app.plan(text, { method: apply(true), leave: replicas })
+  const partial = await app.plan(text, { method: apply(true), leave: replicasField })
   expect(partial.steps[0]?.problem).toBeUndefined()
   expect(partial.steps[0]?.changes.map(({ field, cause }) => [field, cause.by])).toEqual([
     ['spec.template.spec.containers[name=web].image', 'mine'],
@@ -138,7 +138,7 @@ it('reports field manager conflicts and supports forcing, omitting or releasing 
   const replanned = await app.plan(deployment('contested', 'nginx:3', 5), { method: apply(true) })
   expect((await app.waitForRun(await app.send(replanned))).phase).toBe('done')
   // Releasing ownership must not remove the field.
-  const released = await app.plan(deployment('contested', 'nginx:3', 5), { release: replicas })
+  const released = await app.plan(deployment('contested', 'nginx:3', 5), { release: replicasField })
   const releaseRun = await app.waitForRun(await app.send(released))
   expect(releaseRun.phase).toBe('done')
   expect((await app.get(ref(deployments, 'contested'))).spec).toMatchObject({ replicas: 5 })
@@ -271,7 +271,7 @@ spec:
     expect(await readStoredFields()).toBe(
       '9007199254740993 [9223372036854775807] [-9223372036854775807,"one"]',
     )
-    await eventually('the view shows the exact value', () => view.take()?.object?.count === 9007199254740993n)
+    await eventually('the watch has the exact value', () => view.take()?.object?.count === 9007199254740993n)
   }
   view.close()
 })

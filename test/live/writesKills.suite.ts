@@ -141,7 +141,7 @@ async function waitForDrafts(app: WriteHarness, canBeEmpty: boolean): Promise<re
   return listDrafts(app)
 }
 
-it('recovers saved drafts and reports the correct write outcome after a kill at any point', async () => {
+it('recovers saved drafts and reports the correct write outcome after kills at random points', async () => {
   const count = Number(process.env.GATEHOUSE_KILLS ?? (isSoak ? 12 : 5))
   const killPoints = createKillPoints(count, createRandom(20261201))
   const failures: string[] = []

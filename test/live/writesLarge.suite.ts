@@ -97,7 +97,7 @@ function buildLargeCrd(): string {
   })
 }
 
-it('opens, edits and compares a large CRD', async () => {
+it('opens, edits and applies a large CRD', async () => {
   const text = buildLargeCrd()
   const bytes = Buffer.byteLength(text)
   expect((await app.write(text)).phase).toBe('done')

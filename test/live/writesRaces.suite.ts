@@ -98,7 +98,7 @@ it('saves an edit to a constantly changing object without losing data', async ()
   expect(intactCount).toBe(rounds)
 })
 
-it('applies even if the object changes more often than the request latency', async () => {
+it('applies even if the object changes while each request is in flight', async () => {
   await using proxy = await startProxy(cluster)
   const slowClient = await startWriteHarness(proxy.kubeconfig)
   await otherUser.write(configMap('high-latency', '  mine: "0"\n'))

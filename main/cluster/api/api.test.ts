@@ -184,7 +184,7 @@ test('falls back to legacy discovery and reports failed groups', async () => {
   expect(failures).toMatchObject([{ groupVersion: 'metrics.k8s.io/v1beta1', error: { kind: 'serverFault' } }])
 })
 
-test('keeps the other root and cached results when /api or /apis fails', async () => {
+test('keeps partial and cached discovery results when /api or /apis fails', async () => {
   serve({ '/api': core, '/apis': 500 })
   const api = open()
   expect(await waitForDiscovery(api)).toMatchObject({
@@ -279,7 +279,7 @@ test.each([
     { namespace: 'a', name: 'b', subresource: 'log' },
     '/api/v1/namespaces/a/pods/b/log',
   ],
-])('builds the path for %j %j', (gvr, params, expected) => {
+])('builds the path for resource %j with parameters %j', (gvr, params, expected) => {
   expect(resourcePath(gvr, params)).toBe(expected)
 })
 
@@ -304,7 +304,7 @@ test('sends no request for an invalid object name', async () => {
   expect(server.requestsTo('/api/v1/namespaces/shop')).toEqual([])
 })
 
-test('lists with selectors, paging and item kinds, and rejects malformed objects', async () => {
+test('list sends the selector and limit and sets item kinds; get rejects malformed or missing objects', async () => {
   server.handler = ({ url }, response) => {
     if (url.startsWith('/api/v1/namespaces/a/pods/malformed')) return json(response, 200, [])
     if (!url.startsWith('/api/v1/namespaces/a/pods')) return false

@@ -169,7 +169,7 @@ test('applies a changed server if the context never connected', async () => {
   await expect.poll(() => getPhase('c0')).toBe('ready')
 })
 
-test('keeps a removed context connected and detects a rename', async () => {
+test('keeps a renamed context connected, and reports renamed and invalid entries', async () => {
   await contexts.open(id('c0'))
   await expect.poll(() => getPhase('c0')).toBe('ready')
   const contextId = contexts.sessions.get()[0]!.context
@@ -231,13 +231,13 @@ test('cancels only the first open in an open, close, open sequence', async () =>
 
 test('reports an unexpected error for one context and still updates the others', async () => {
   const errors: unknown[] = []
-  const broken = id('c1')
+  const failingId = id('c1')
   let isBroken = false
   contexts.closeAll()
   contexts = new Contexts({
     ...deps,
     resolveTarget: context => {
-      if (isBroken && context === broken) throw new TypeError('unexpected failure')
+      if (isBroken && context === failingId) throw new TypeError('unexpected failure')
       return deps.resolveTarget(context)
     },
     onInternalError: error => errors.push(error),

@@ -143,7 +143,7 @@ it('leaves no timer when closed', async () => {
   expect(timers).toEqual([])
 })
 
-it('repeats a review for a new version, and evicts reviews that are no longer read', async () => {
+it('repeats a review when its cache version changes, and evicts reviews that are no longer read', async () => {
   const { reviews, state, settle, sent } = harness()
   const read = async (version: string) => {
     reviews.access(query(otherUser), false, version)

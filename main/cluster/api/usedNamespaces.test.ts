@@ -23,7 +23,7 @@ test.each([
   ['GET', '/api/v1/pods', null],
   ['POST', '/api/v1/namespaces/shop/pods', null],
   ['GET', '/api/v1/namespaces/%E0%A4%A/pods', null],
-] as const)('%s %s has the namespace %s', (method, urlPath, expected) => {
+] as const)('namespaceOf(%s %s) returns %j', (method, urlPath, expected) => {
   expect(namespaceOf({ method, path: urlPath })).toBe(expected)
 })
 

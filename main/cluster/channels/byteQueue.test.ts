@@ -2,6 +2,8 @@ import { expect, it } from 'vitest'
 import { ByteQueue } from './byteQueue.ts'
 
 const bytes = (length: number, value = 0): Uint8Array => new Uint8Array(length).fill(value)
+/** Creates a queue that drops old data, instead of blocking, until a reader attaches. */
+const createLossyQueue = () => new ByteQueue(true)
 const isSettled = async (promise: Promise<unknown>): Promise<boolean> =>
   Promise.race([promise.then(() => true), new Promise<boolean>(resolve => setImmediate(resolve, false))])
 
@@ -23,8 +25,8 @@ it('blocks the writer until the reader catches up', async () => {
   expect(await isSettled(pushed)).toBe(true)
 })
 
-it('keeps only the last 64 KB without blocking until a reader attaches', async () => {
-  const queue = new ByteQueue(true)
+it('a lossy queue without a reader never blocks and keeps only the last 64 KB', async () => {
+  const queue = createLossyQueue()
   for (let value = 0; value < 100; value++)
     expect(await isSettled(queue.push(bytes(10_000, value)))).toBe(true)
   queue.end()
@@ -35,8 +37,8 @@ it('keeps only the last 64 KB without blocking until a reader attaches', async (
   expect([all[0], all.at(-1)]).toEqual([93, 99])
 })
 
-it('applies backpressure once a reader attaches', async () => {
-  const queue = new ByteQueue(true)
+it('a lossy queue applies backpressure once a reader attaches', async () => {
+  const queue = createLossyQueue()
   const pendingRead = queue[Symbol.asyncIterator]().next()
   void queue.push(bytes(1))
   await pendingRead

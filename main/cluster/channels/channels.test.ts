@@ -146,7 +146,7 @@ it('reports an unknown outcome if the connection closes without a status', async
   expect(await captureError(closedProcess.write(Buffer.from('x')))).toMatchObject({ reason: 'NoInput' })
 })
 
-it('rejects exit if the command cannot start', async () => {
+it('rejects the exit promise if the command cannot start', async () => {
   const message = 'error executing command: exec: "cat": executable file not found in $PATH'
   serve((send, socket) => {
     send(3, JSON.stringify({ status: 'Failure', reason: 'InternalError', message }))
@@ -156,7 +156,7 @@ it('rejects exit if the command cannot start', async () => {
   expect(await captureError(process.exit)).toMatchObject({ kind: 'gone', reason: 'CommandNotFound' })
 })
 
-it('translates an HTTP error into a clear message', async () => {
+it('reports an HTTP 400 for an unknown container as ContainerNotFound', async () => {
   server.handler = (incoming, response) =>
     incoming.url.includes('/exec') &&
     json(response, 400, {

@@ -67,7 +67,7 @@ it("keeps the server's message for unrecognized errors", () => {
 })
 
 it.each(['', 'not JSON', '[]', '"x"', 'null'])(
-  'reports an unknown outcome for the invalid status %s',
+  'reports an unknown outcome for the invalid status %j',
   text => {
     expect(parse(text)).toMatchObject({ kind: 'unreachable', reason: 'OutcomeUnknown' })
   },

@@ -28,8 +28,8 @@ const statusSchema = z.object({
 export function parseExitStatus(text: string, target: ProcessTarget): { readonly code: number } | AppError {
   const parsed = statusSchema.safeParse(tryParseJson(text))
   if (!parsed.success) return unknownOutcomeError(target, 'The API server sent an invalid exit status.')
-  const { status: result, message, reason, details } = parsed.data
-  if (result === 'Success') return { code: 0 }
+  const { status, message, reason, details } = parsed.data
+  if (status === 'Success') return { code: 0 }
   if (reason === 'NonZeroExitCode') {
     const code = Number(details.causes.find(cause => cause.reason === 'ExitCode')?.message)
     if (Number.isInteger(code)) return { code }

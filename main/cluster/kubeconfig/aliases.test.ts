@@ -27,7 +27,7 @@ beforeEach(() => {
   home = realpathSync.native(mkdtempSync(path.join(tmpdir(), 'aliases-')))
   settings = createSettings(homePath('data/settings.json'), { clock: systemClock })
   mkdirSync(path.dirname(homePath(configPath)))
-  const contexts = ['live#eu', 'eu'].map(name => ({ name, context: { cluster: 'c' } }))
+  const contexts = ['prod#eu', 'eu'].map(name => ({ name, context: { cluster: 'c' } }))
   const clusters = [{ name: 'c', cluster: { server: 'https://c.test' } }]
   writeFileSync(homePath(configPath), JSON.stringify({ contexts, clusters }))
   symlinkSync(path.dirname(homePath(configPath)), homePath('linked'), 'junction')
@@ -62,24 +62,24 @@ async function expectSameContext(otherPath: string): Promise<void> {
     [otherPath, homePath(configPath)],
   ] as const) {
     // Earlier releases stored a single ID with the unresolved path.
-    settings.change({ protectedIds: [formatContextId(path.resolve(storedPath), 'live#eu')] })
+    settings.change({ protectedIds: [formatContextId(path.resolve(storedPath), 'prod#eu')] })
     const fixture = await open(openedPath)
-    expect(fixture.readOnlyNames()).toEqual(['live#eu'])
+    expect(fixture.readOnlyNames()).toEqual(['prod#eu'])
     fixture.setReadOnly(false)
     expect(settings.value.get().protectedIds).toEqual([])
   }
 }
 
-test('follows a linked folder', () => expectSameContext(homePath('linked/config')))
+test('recognizes a context through a symlinked folder', () => expectSameContext(homePath('linked/config')))
 
 test('matches a relative path', () => expectSameContext(path.relative('.', homePath('linked/config'))))
 
-test.skipIf(process.platform === 'win32')('follows a linked file', async () => {
+test.skipIf(process.platform === 'win32')('recognizes a context through a symlinked file', async () => {
   symlinkSync(homePath(configPath), homePath('link'))
   await expectSameContext(homePath('link'))
 })
 
-test('follows a hard link', async () => {
+test('recognizes a context through a hard link', async () => {
   linkSync(homePath(configPath), homePath('hard-link'))
   await expectSameContext(homePath('hard-link'))
 })
@@ -91,26 +91,26 @@ test('matches a differently cased path on a case-insensitive file system', async
 
 test('matches a file that KUBECONFIG lists under several paths', async () => {
   linkSync(homePath(configPath), homePath('hard-link'))
-  settings.change({ protectedIds: [formatContextId(homePath(configPath), 'live#eu')] })
+  settings.change({ protectedIds: [formatContextId(homePath(configPath), 'prod#eu')] })
   const fixture = await open(
     homePath('missing'),
     homePath('linked/config'),
     homePath(configPath),
     homePath('hard-link'),
   )
-  expect(fixture.readOnlyNames()).toEqual(['live#eu', 'live#eu'])
+  expect(fixture.readOnlyNames()).toEqual(['prod#eu', 'prod#eu'])
 })
 
 test('applies a newly stored ID immediately', async () => {
   const fixture = await open(homePath(configPath))
-  settings.change({ protectedIds: [formatContextId(homePath('linked/config'), 'live#eu')] })
-  expect(fixture.readOnlyNames()).toEqual(['live#eu'])
+  settings.change({ protectedIds: [formatContextId(homePath('linked/config'), 'prod#eu')] })
+  expect(fixture.readOnlyNames()).toEqual(['prod#eu'])
 })
 
 test('stays read-only after the symlink in the stored ID is removed', async () => {
   ;(await open(homePath('linked/config'))).setReadOnly(true)
   rmSync(homePath('linked'), { recursive: true })
-  expect((await open(homePath(configPath))).readOnlyNames()).toEqual(['live#eu'])
+  expect((await open(homePath(configPath))).readOnlyNames()).toEqual(['prod#eu'])
 })
 
 test('keeps the aliases and the name of a context whose file is deleted', async () => {
@@ -164,7 +164,7 @@ test.each(['eu ', ' e*', 'eu\n'])('ignores the spaces around the name pattern %j
   expect((await open(homePath(configPath))).readOnlyNames()).toEqual(['eu'])
 })
 
-test('parses the IDs that it creates', () => {
+test('round-trips a context ID with special characters', () => {
   const parts = { path: homePath('a%23#%001'), name: 'b#\n%00', occurrence: 2 }
   expect(parseContextId(formatContextId(parts.path, parts.name, 2))).toEqual(parts)
 })

@@ -6,15 +6,7 @@ type Input = string | Partial<ContextEntry>
 
 function buildEntries(inputs: readonly Input[], settings: Partial<Settings> = {}): readonly ContextEntry[] {
   const entries = inputs.map((input, index) => ({
-    ...{
-      id: String(index),
-      name: 'team',
-      origin: 'kubeconfig',
-      source: '',
-      server: '',
-      user: '',
-      namespace: '',
-    },
+    id: String(index), name: 'team', origin: 'kubeconfig', source: '', server: '', user: '', namespace: '',
     ...(typeof input === 'string' ? { name: input } : input),
   }))
   return applyContextSettings(entries as ContextEntry[], { ...defaultSettings, ...settings })
@@ -93,7 +85,7 @@ test('qualifies an alias that equals another name, and ignores a blank alias', (
   expect(entries.map(({ label }) => label)).toEqual(['prod · prod', 'prod · dev'])
 })
 
-test('matches read-only patterns against the full name, whatever the alias', () => {
+test('matches read-only patterns against the full name, not the alias', () => {
   // `protectedContexts` holds the read-only patterns.
   const settings = { contextAliases: { 0: 'dev' }, protectedContexts: ['*prod'] }
   expect(buildEntries([eks('prod')], settings)).toMatchObject([{ name: eks('prod'), isReadOnly: true }])
@@ -117,7 +109,7 @@ test('reassigns only the conflicting context when the user chooses a color', () 
   expect(new Set(after).size).toBe(4)
 })
 
-test('keeps labels, initials and colors distinct, short and stable in 200 seeded kubeconfigs', () => {
+test('keeps labels, initials and colors distinct, short and stable in 200 random kubeconfigs', () => {
   let seed = 29
   const pick = <T>(...values: T[]): T => {
     seed = (seed * 48_271) % 2_147_483_647

@@ -10,7 +10,7 @@ it.each([
   [['C:\\msys', 'H:\\me', config('C:\\Users\\me')], 'C:\\Users\\me'],
   [['H:\\me', 'C:\\Users\\me'], 'C:\\Users\\me'],
   [[], 'C:\\msys'],
-])('on Windows with %j, uses %s as kubectl does', (files: readonly string[], home) => {
+])('on Windows, when the paths %j exist, uses %s as kubectl does', (files: readonly string[], home) => {
   expect(homeFolder(env, 'win32', path => files.includes(path))).toBe(home)
 })
 

@@ -156,12 +156,12 @@ test('resolves relative paths against the file that defines the entry', async ()
 
 test.each([
   [
-    'insecure with a CA',
+    'insecure-skip-tls-verify and a CA',
     { cluster: '{server: "https://c", insecure-skip-tls-verify: true, certificate-authority: x}' },
     /cluster "c" in .*broken sets both/,
   ],
   [
-    'insecure in YAML 1.1 with a CA',
+    'insecure-skip-tls-verify: yes (YAML 1.1) and a CA',
     { cluster: '{server: "https://c", insecure-skip-tls-verify: yes, certificate-authority-data: eA==}' },
     /sets both insecure-skip-tls-verify and a CA/,
   ],
@@ -279,7 +279,7 @@ test.each([
   expect(findContext(await open([write('f', config({ cluster }))]), 'a')).toMatchObject({ server })
 })
 
-test('selects the same current context as kubectl', async () => {
+test('resolves current-context to the first file that defines the context, like kubectl', async () => {
   const a = write('a', config({ name: 'x' }))
   const b = write('b', `current-context: x\n${config({ name: 'x' })}`)
   const current = contexts(await open([a, b])).filter(({ isCurrent }) => isCurrent)
@@ -287,10 +287,10 @@ test('selects the same current context as kubectl', async () => {
 })
 
 test.each([
-  ['reports an unknown context', 'current-context: unknown\n', { missingCurrent: 'unknown' }],
-  ['accepts an existing context', 'current-context: x\n', {}],
-  ['can be unset', '', {}],
-])('current-context: %s', async (_name, text, expected) => {
+  ['reports a current-context that does not exist', 'current-context: unknown\n', { missingCurrent: 'unknown' }],
+  ['accepts a current-context that exists', 'current-context: x\n', {}],
+  ['accepts an unset current-context', '', {}],
+])('%s', async (_name, text, expected) => {
   const {
     contexts: _contexts,
     files: _files,

@@ -120,10 +120,10 @@ class KubeconfigFiles implements Kubeconfig {
       const parsed = await this.#reader.read(file)
       if (!isFromFolder || parsed.isKubeconfig) files.push({ path: file, from, parsed })
     }
-    const { protectedIds } = this.#options.settings.value.get()
+    const { protectedIds: readOnlyIds } = this.#options.settings.value.get()
     await this.#aliases.load(
       files.map(loaded => loaded.path),
-      protectedIds,
+      readOnlyIds,
       this.#disk,
     )
     const contexts = await runSliced(joinContexts(files))

@@ -75,7 +75,7 @@ test.each<[string, (text: string) => Buffer]>([
   expect(fs.readFileSync(file)).toEqual(encode(`\uFEFF${withNewTokens(blockConfig())}`))
 })
 
-test.skipIf(process.platform === 'win32')('keeps a symlink and the mode, and locks both names', async () => {
+test.skipIf(process.platform === 'win32')('keeps the symlink and file mode, and locks both paths', async () => {
   fs.renameSync(file, join(folder, 'real'))
   fs.symlinkSync('real', file)
   fs.chmodSync(file, 0o640)

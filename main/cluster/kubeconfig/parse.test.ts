@@ -79,7 +79,7 @@ test.each([
   ['a code fence', '```yaml\nusers: []\n```', /Markdown code fence/],
   ['a non-breaking space', 'kind:\u00a0Config\nusers: []', /U\+00A0/],
   ['a // comment', '// comment\nusers: []', /start with #/],
-])('reports %s with its line and column', (_name, text, message) => {
+])('reports a syntax error for %s', (_name, text, message) => {
   const { problem, contexts, isKubeconfig } = parseKubeconfig(text)
   expect(problem?.message).toMatch(message)
   expect(contexts).toEqual([])
@@ -94,7 +94,7 @@ test.each([
   ['a value that looks like a tag', `users:\n- user:\n    password: !${secret}!x y\n`],
   ['a tag that is not closed', `users:\n- user:\n    password: !<${secret} y\n`],
   ['a directive', `%${secret}\n---\nusers: []\n`],
-  ['an escape', `users:\n- user:\n    password: "\\${secret}"\n`],
+  ['an invalid escape sequence', `users:\n- user:\n    password: "\\${secret}"\n`],
   ['a value with a colon', `users:\n- user:\n    password: ${secret}: x\n`],
   ['a value that begins with an at sign', `users:\n- user:\n    password: @${secret}\n`],
   ['a value that begins with a backtick', `users:\n- user:\n    password: \`${secret}\n`],
@@ -199,7 +199,7 @@ const edgeCases = [
   'a: =b\n',
   'a: <<\n',
 ]
-test.each(edgeCases)('the fast parser matches the full parser or declines: %j', text => {
+test.each(edgeCases)('the fast parser matches the full parser or returns null: %j', text => {
   const fastResult = runSteps(parseSimpleYaml(text))
   if (fastResult !== null) expect(fastResult.root).toEqual(parseYaml(text, { schema: 'failsafe' }))
 })
@@ -210,7 +210,7 @@ test('parses kubectl output with the fast parser and records line numbers', () =
   expect(parseKubeconfig(`${basicConfig}x: {}\ny: [1]\n`).users[0]).toMatchObject({ name: 'u', line: 14 })
 })
 
-test('preserves long base64 values in every style', () => {
+test('preserves long base64 values in plain YAML, quoted YAML and JSON', () => {
   const data = Buffer.alloc(400, 9).toString('base64')
   const yaml = `users:\n- name: u\n  user:\n    client-key-data: ${data}\n`
   const quoted = `users:\n- name: "u"\n  user: {a: 1}\n- name: v\n  user:\n    client-key-data: "${data}"\n`

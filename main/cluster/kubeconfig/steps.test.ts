@@ -29,7 +29,7 @@ test('yields to the event loop during long work and returns the same result as r
   expect(runSteps(sum(20, () => undefined))).toBe(190)
 })
 
-test('finishes short work without yielding', async () => {
+test('does not yield to the event loop if there are no steps', async () => {
   let hasYielded = false
   const immediate = setImmediate(() => {
     hasYielded = true

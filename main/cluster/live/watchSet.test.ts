@@ -43,7 +43,7 @@ it('falls back to readable namespaces, marks the result partial and recovers', (
   expect([...watchedNamespaces]).toEqual([''])
 })
 
-it('releases fallback watches with their query', () => {
+it('releases the fallback watches when their query is no longer read', () => {
   const { watchSet, watchedNamespaces } = createRestrictedCluster()
   watchSet.read({ info, allowPartial: true } as never)
   // Each call keeps the watches that were read since the previous call.

@@ -199,7 +199,7 @@ describe('opening', () => {
   })
 
   it.each(['signal', 'session'] as const)(
-    'cancels a stalled TLS handshake when the %s ends',
+    'cancels a stalled TLS handshake through the %s',
     // Shorter than the connect timeout.
     { timeout: 9000 },
     async trigger => {

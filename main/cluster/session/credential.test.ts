@@ -60,7 +60,7 @@ function acceptOnly(...tokens: readonly string[]): void {
 /** Writes an exec plugin that records each run in the file `runs`, then runs `script`. Returns its config. */
 function plugin(script: string, overrides: Partial<ExecPlugin> = {}): Partial<ResolvedContext> {
   const prelude =
-    "const fs = require('fs'), at = name => __dirname + '/' + name; fs.appendFileSync(at('runs'), 'run\\n')"
+    "const fs = require('fs'), tempPath = name => __dirname + '/' + name; fs.appendFileSync(tempPath('runs'), 'run\\n')"
   writeFileSync(tempPath('plugin.cjs'), `${prelude};\n${script}`)
   const exec: ExecPlugin = {
     apiVersion: 'client.authentication.k8s.io/v1',
@@ -165,7 +165,7 @@ test('a plugin runs again when its credential is about to expire', async () => {
 })
 
 test('reruns the plugin once for concurrent 401 responses', async () => {
-  const script = printCredential("{ token: 't' + fs.readFileSync(at('runs'), 'utf8').match(/run/g).length }")
+  const script = printCredential("{ token: 't' + fs.readFileSync(tempPath('runs'), 'utf8').match(/run/g).length }")
   const session = open(plugin(script))
   await waitForState(session, ({ userName }) => userName !== undefined)
   acceptOnly('t2')
@@ -183,8 +183,8 @@ test('reruns the plugin once for concurrent 401 responses', async () => {
 test('passes cluster info, arguments and environment variables to the plugin', async () => {
   writeFileSync(tempPath('ca'), 'PEM')
   const overrides = plugin(
-    `fs.writeFileSync(at('info'), process.env.KUBERNETES_EXEC_INFO)
-    fs.writeFileSync(at('env'), process.env.A + '-' + process.argv[2])
+    `fs.writeFileSync(tempPath('info'), process.env.KUBERNETES_EXEC_INFO)
+    fs.writeFileSync(tempPath('env'), process.env.A + '-' + process.argv[2])
     ${printCredential('{"token":"t"}')}`,
     {
       args: ['x y'],
@@ -273,7 +273,7 @@ function openWithPrompt(context: Partial<ResolvedContext>) {
 }
 
 test.each(['IfAvailable', 'Always'])(
-  'interactiveMode %s gets input from the window',
+  'passes user input to a plugin with interactiveMode %s',
   async interactiveMode => {
     const script = `console.error('https://login.test/a'); ${onInput(printCredential('{ token: line }'))}`
     const { signIns, session, waitForPrompt } = openWithPrompt(plugin(script, { interactiveMode }))
@@ -286,7 +286,7 @@ test.each(['IfAvailable', 'Always'])(
   },
 )
 
-test('interactiveMode Never gets no input', async () => {
+test('passes no input to a plugin with interactiveMode Never', async () => {
   const { reason } = await waitForState(open(plugin(onInput(''), { interactiveMode: 'Never' })))
   expect(reason?.message).toContain('exited with code 7')
 })
@@ -307,9 +307,9 @@ test('does not rerun the plugin after a canceled sign-in, even if no request was
   expect(countPluginRuns()).toBe(2)
 })
 
-test('Cancel stops a plugin and its children', async () => {
+test('canceling a sign-in stops the plugin and its children', async () => {
   const script = `const { pid } = require('child_process').spawn(process.execPath, ['-e', '${keepRunning}'])
-    fs.writeFileSync(at('child'), String(pid))
+    fs.writeFileSync(tempPath('child'), String(pid))
     console.error('waiting')`
   const { signIns, session, waitForPrompt } = openWithPrompt(plugin(script))
   await signIns.handlers['signIns.cancel']({ id: await waitForPrompt() }, signal)
@@ -319,7 +319,7 @@ test('Cancel stops a plugin and its children', async () => {
 })
 
 test('stops a running plugin when the session closes', async () => {
-  const session = open(plugin(`fs.writeFileSync(at('pid'), String(process.pid)); ${keepRunning}`))
+  const session = open(plugin(`fs.writeFileSync(tempPath('pid'), String(process.pid)); ${keepRunning}`))
   await expect.poll(countPluginRuns).toBe(1)
   await expect.poll(() => readFileSync(tempPath('pid'), 'utf8')).not.toBe('')
   const pid = Number(readFileSync(tempPath('pid'), 'utf8'))
@@ -352,7 +352,7 @@ test('uses a client certificate returned by the plugin', async () => {
     }),
   )
   const session = open({
-    ...plugin("process.stdout.write(fs.readFileSync(at('out')))"),
+    ...plugin("process.stdout.write(fs.readFileSync(tempPath('out')))"),
     server: `https://127.0.0.1:${tlsServer.port}`,
     tls: {
       ca: { type: 'data', base64: Buffer.from(ca.pair.cert).toString('base64') },

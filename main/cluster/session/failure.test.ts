@@ -13,7 +13,7 @@ it.each([
   ['darwin', 'EHOSTUNREACH', true],
   ['darwin', 'ECONNREFUSED', false],
   ['linux', 'EHOSTUNREACH', false],
-] as const)('on %s, %s mentions the Local Network permission: %s', (platform, code, isMentioned) => {
+] as const)('mentions the Local Network permission only for an unreachable host on macOS (%s, %s)', (platform, code, isMentioned) => {
   const { message } = networkFailure(
     Object.assign(new Error(code), { code }),
     destination,

@@ -87,7 +87,7 @@ test.each([
   expect(session.state.get().degradation?.reason).toMatchObject({ kind: 'throttled', message: 'slow down' })
 })
 
-test('fails at once if the caller retries itself or Retry-After is too long', async () => {
+test('fails immediately if whenThrottled is "fail" or Retry-After is too long', async () => {
   const server = await serve()
   const session = open(createTestContext(urlOf(server)))
   await waitForState(session, ({ userName }) => userName !== undefined)
@@ -169,8 +169,9 @@ test('reconnects to an unresponsive server and ends requests on the old connecti
     message: 'The API server has not responded for 3 seconds.',
   }
   isSilent = true
-  session.reportUnresponsive(reason, 5)
-  expect(session.state.get()).toMatchObject({ phase: 'connecting', reason, lostAt: 5 })
+  const lostAt = 5
+  session.reportUnresponsive(reason, lostAt)
+  expect(session.state.get()).toMatchObject({ phase: 'connecting', reason, lostAt })
   isSilent = false
   server.dropConnections()
   await waitForState(session, ({ phase }) => phase === 'ready')
@@ -206,7 +207,7 @@ test('coalesces wake events that arrive together', async () => {
   expect(server.connections).toBeLessThanOrEqual(connections + 2)
 })
 
-test('does not start another probe while one is running', async () => {
+test('does not probe the server after a failed request if a probe is already running', async () => {
   const server = await serve()
   const clock = new TestClock()
   const session = open(createTestContext(urlOf(server)), clock)

@@ -6,7 +6,7 @@ import { createTestContext, TestCa, TestClock } from '#test/support/session/inde
 import { Link } from './link.ts'
 import { SignIns } from './signIns.ts'
 
-test('causes no unhandled rejection if certificates change while the link closes', async () => {
+test('causes no unhandled rejection when closed while opening, then reopened with a changed CA file', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'link-'))
   const cas = [new TestCa('one'), new TestCa('two')] as const
   const file = path.join(folder, 'ca.crt')

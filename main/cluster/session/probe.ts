@@ -35,7 +35,7 @@ function hasKind(error: unknown, ...kinds: readonly AppError['body']['kind'][]):
 export function isReachable(send: Send): Promise<boolean> {
   return readJson(send, '/version', 'fail').then(
     () => true,
-    (error: unknown) => !(error instanceof AppError && error.body.kind === 'unreachable'),
+    (error: unknown) => !hasKind(error, 'unreachable'),
   )
 }
 

@@ -21,6 +21,6 @@ test.each([
   ['https://10.1.2.3:6443', { HTTPS_PROXY: 'p', NO_PROXY: '10.1.2.3:443' }, 'http://p'],
   ['https://10.1.2.3:6443', { HTTPS_PROXY: 'p', NO_PROXY: '10.1.2.3:6443' }, ''],
   ['https://a.test', { HTTPS_PROXY: 'p', NO_PROXY: '1.2.3.4/99,/,x/y' }, 'http://p'],
-])('%s with %j uses the proxy "%s"', (server, env, proxy) => {
+])('resolves the proxy for %s with the environment %j to %j', (server, env, proxy) => {
   expect(proxyFromEnvironment(server, env)).toBe(proxy)
 })

@@ -56,19 +56,9 @@ const roots = [
   '',
 ]
 const segments = [
-  ...['pods', 'serviceaccounts', 'services', 'deployments', 'namespaces', 'proxy', 'watch', 'x', 'a:b'],
-  ...[
-    'status',
-    'scale',
-    'token',
-    'exec',
-    'eviction',
-    'binding',
-    'start',
-    'finalize',
-    'selfsubjectaccessreviews',
-  ],
-  ...['..', '.', '', 'x/exec', 'x/../token', 'x%2Fproxy', 'x?dryRun=All', 'x#y', 'é'],
+  'pods', 'serviceaccounts', 'services', 'deployments', 'namespaces', 'proxy', 'watch', 'x', 'a:b',
+  'status', 'scale', 'token', 'exec', 'eviction', 'binding', 'start', 'finalize', 'selfsubjectaccessreviews',
+  '..', '.', '', 'x/exec', 'x/../token', 'x%2Fproxy', 'x?dryRun=All', 'x#y', 'é',
 ]
 const bodies = [
   ...[undefined, '', '{}', dryRunDeleteBody, '{"dryRun":["All"]}', '{"kind":"DeleteOptions","dryRun":[]}'],
@@ -114,9 +104,9 @@ function randomRequest(random: () => number): ApiRequest {
     headers: isNearValid ? undefined : pick(headers),
     body: pick(bodies),
     contentType: pick([undefined, 'application/json', 'application/yaml']),
-    consent: pick([undefined, { purpose: 'p' }]),
+    consent: pick([undefined, { purpose: 'test request' }]),
     whenThrottled: 'fail',
-    purpose: 'p',
+    purpose: 'test request',
   }
   return Object.fromEntries(
     Object.entries(request).filter(([, value]) => value !== undefined),
@@ -166,7 +156,7 @@ it('sends each approved write unmodified and at most once, and none in a read-on
     // Make the context read-only for the remaining requests.
     if (count === 4000) settings.change({ protectedIds: [session.context] })
     const { consent: _consent, ...request } = randomRequest(random)
-    const consent = consentTo(request, 'p')
+    const consent = consentTo(request, 'test request')
     // Half of the indexes are out of range, which leaves the request unmodified.
     const mutate = mutations[Math.floor(random() * mutations.length * 2)] ?? mutations[0]
     const attempt = { ...(mutate?.(request) ?? request), consent }
@@ -223,7 +213,7 @@ it('opens only Pod exec, attach and port-forward channels, and none in a read-on
       nearValid === undefined ? randomRequest(random).path : `/api/v1/namespaces/a/pods/${nearValid}`
     const query = [[random() < 0.5 ? 'container' : 'ports', 'x']] as const
     const error = await session
-      .connect({ path: channelPath, query, protocols: ['v5.channel.k8s.io'], purpose: 'p' })
+      .connect({ path: channelPath, query, protocols: ['v5.channel.k8s.io'], purpose: 'test request' })
       .catch((caught: unknown) => (isAppError(caught) ? caught.body : null))
     if (error !== null && 'reason' in error && error.reason !== undefined) rejectedCount++
     if (count >= 2000) expect(error).toMatchObject({ reason: 'ProtectedContext' })

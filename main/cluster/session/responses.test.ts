@@ -8,9 +8,9 @@ test.each([
   ['quotes, commas and backslashes', ['299 - "say \\"a, b\\" \\\\ c", 299 - "d"'], ['say "a, b" \\ c', 'd']],
   ['non-ASCII text', [`299 - "${Buffer.from('größer — 日本').toString('latin1')}"`], ['größer — 日本']],
   ['duplicates', ['299 - "a"', '299 - "a"'], ['a']],
-  ['another code', ['199 - "a"', '299 kube "b"'], ['b']],
+  ['a code other than 299', ['199 - "a"', '299 kube "b"'], ['b']],
   ['a trailing date', ['299 - "a" "Wed, 21 Oct 2015 07:28:00 GMT"'], ['a']],
-  ['none', [], []],
+  ['no headers', [], []],
   ['malformed headers', ['hello', '299', '299 - "open'], []],
 ] as const)('parses Warning headers: %s', (_name, headers, texts) => {
   expect(parseWarnings(headers)).toEqual(texts)
@@ -33,7 +33,7 @@ test.each([
   [500, 'serverFault'],
   [503, 'serverFault'],
   [302, 'serverFault'],
-] as const)('maps status %d to %s', (code, kind) => {
+] as const)('maps HTTP status %d to the error kind %s', (code, kind) => {
   expect(toErrorBody(code, status({ message: 'm', reason: 'R' }))).toEqual({
     kind,
     context: 'ctx',
@@ -72,7 +72,7 @@ test.each([
   ['upstream unavailable', 'upstream unavailable'],
   ['{"kind":"Other"}', '{"kind":"Other"}'],
   ['{"kind":"Status","message":5,"details":[]}', '{"kind":"Status","message":5,"details":[]}'],
-])('derives a message from a non-Status body: %j', (text, message) => {
+])('derives a message from a body that is not a valid Status: %j', (text, message) => {
   expect(toErrorBody(502, text).message).toBe(message)
 })
 

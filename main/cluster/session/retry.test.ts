@@ -72,7 +72,7 @@ test.each([
   ['a redirect that drops dryRun', 1, dryRun, 307, { location: `/moved${path}` }],
   ['a write redirected to another object', 1, withConsent(), 307, { location: `${path}2` }],
   ['a write redirected with 302', 1, withConsent(), 302, { location: `/moved${path}` }],
-])('%s fails after %i requests', async (_name, count, request, status, headers) => {
+])('gives up on %s after attempt %i', async (_name, count, request, status, headers) => {
   const { session, requests } = await setUp(status, headers, 99)
   await expect(session.request(request)).rejects.toMatchObject({ body: { status } })
   expect(requests).toHaveLength(count)

@@ -77,7 +77,7 @@ test('expires errors after 30 s even if the wall clock moves back', () => {
   expect(tracker.current?.since).toBe(clock.wallMs)
 })
 
-test('does not blame the API server for an unreachable kubelet', () => {
+test('ignores errors from Pod log requests, which the kubelet serves', () => {
   const { changes, fail } = setup()
   fail('/api/v1/namespaces/shop/pods/web/log', 10)
   expect(changes).toEqual([])

@@ -15,7 +15,7 @@ it.each([
   `${service}/api/v1/labels`,
   `${service}/prometheus/api/v1/query_range`,
   `${service}/select/0/prometheus/api/v1/query_range`,
-])('allows the Prometheus read %s', path => {
+])('allows %s only as a Prometheus read in a writable context', path => {
   expect(() => assertRequestAllowed(createRequest({ path }), false)).not.toThrow()
   expect(() => assertRequestAllowed(createRequest({ path }), true)).toThrow(/is read-only/)
   expect(() => assertRequestAllowed(createRequest({ path, proxyTarget: undefined }))).toThrow(
@@ -23,7 +23,7 @@ it.each([
   )
 })
 
-describe('blocks other requests marked as Prometheus reads', () => {
+describe('other requests marked as Prometheus reads', () => {
   it.each([
     { path: `${service}/api/v1/admin/tsdb/delete_series` },
     { path: `${service}/-/reload` },
@@ -37,7 +37,7 @@ describe('blocks other requests marked as Prometheus reads', () => {
     { method: 'POST', path: `${service}/api/v1/query` },
     { method: 'DELETE', path: `${service}/api/v1/query` },
     { path: `${service}/api/v1/query`, body: 'query=up' },
-  ])('%o', request => {
+  ])('blocks %o', request => {
     expect(() => assertRequestAllowed(createRequest(request))).toThrow(/only read requests/)
   })
 })

@@ -26,15 +26,11 @@ export function assertProxyAllowed(
   approvedService: string | undefined,
 ): void {
   if (proxyTarget === undefined) return
-  const createError = (reason: string, message: string): AppError =>
-    new AppError({ kind: 'invalid', reason, resource: purpose, message })
   if (isReadOnly) throw readOnlyProxyError(purpose)
   const [, namespace, scheme, name, port] = prometheusPathPattern.exec(path) ?? []
   if (approvedService !== undefined && approvedService === `${namespace}/${scheme}:${name}:${port}`) return
-  throw createError(
-    'NotAgreed',
-    'Gatehouse needs your permission to send requests to this Service through the API server proxy.',
-  )
+  const message = 'Gatehouse needs your permission to send requests to this Service through the API server proxy.'
+  throw new AppError({ kind: 'invalid', reason: 'NotAgreed', resource: purpose, message })
 }
 
 /** @param purpose describes the request, and is reported in the error's `resource` field */

@@ -41,9 +41,10 @@ async function serve(address?: string | number): Promise<TestServer> {
   return server
 }
 function open(
-  ...args: [Parameters<typeof openTestSession>[0], Partial<Parameters<typeof openTestSession>[1]>?]
+  target: Parameters<typeof openTestSession>[0],
+  options?: Partial<Parameters<typeof openTestSession>[1]>,
 ): OpenedSession {
-  const session = openTestSession(args[0], { settings, ...args[1] })
+  const session = openTestSession(target, { settings, ...options })
   sessions.push(session)
   return session
 }
@@ -65,7 +66,7 @@ test('fetches the version and user name, then becomes ready', async () => {
   expect(server.requests.map(({ headers }) => headers.authorization)).toEqual(['Bearer t', 'Bearer t'])
 })
 
-test.each([403, 404])('becomes ready even if both probes return %d', async code => {
+test.each([403, 404])('becomes ready even if the version and user name requests return %d', async code => {
   const server = await serve()
   server.handler = (_request, response) => json(response, code, { kind: 'Status', message: 'probe rejected' })
   expect(await waitForState(open(createTestContext(urlOf(server))))).toMatchObject({ phase: 'ready' })
@@ -188,7 +189,7 @@ test('sends correctly encoded impersonation headers', async () => {
   expect(server.requestsTo('/x')).toEqual([])
 })
 
-test('retries reads and reviews once after a dropped connection, but never writes', async () => {
+test('retries reads and reviews once after a dropped connection, but does not retry writes', async () => {
   const server = await serve()
   let drops = 0
   server.handler = ({ url, method }, response) => {
@@ -289,7 +290,7 @@ test('reports a DNS failure', async () => {
   expect(state.reason?.message).toMatch(/DNS/)
 })
 
-test('probes after a network error and signals a wake-up on recovery', async () => {
+test('reconnects after a network error and notifies subscribers on recovery', async () => {
   const server = await serve()
   const { port } = server
   const session = open(createTestContext(urlOf(server)), { clock: new TestClock(10) })
@@ -303,7 +304,7 @@ test('probes after a network error and signals a wake-up on recovery', async () 
   expect(session.wakeups.get()).toBe(wakeups + 1)
 })
 
-test('reconnects on wake and ends requests on the old connections', async () => {
+test('reconnects after system sleep and ends requests on the old connections', async () => {
   const server = await serve()
   server.handler = ({ url }, response) => url === '/watch' && Boolean(response.writeHead(200).write('a'))
   const session = open(createTestContext(urlOf(server)))

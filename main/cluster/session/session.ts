@@ -87,9 +87,11 @@ class Session implements OpenedSession {
     this.#errorTracker = new ServerErrorTracker(options.clock, degradation =>
       this.#setDegradation(degradation),
     )
-    const { clock, settings, recorder } = options
     this.#channels = new Channels({
-      ...{ context: this.context, clock, settings, recorder },
+      context: this.context,
+      clock: options.clock,
+      settings: options.settings,
+      recorder: options.recorder,
       isReadOnly: () => this.isReadOnly,
       explainRejection: (error, route) => this.#explainRejection(error, route),
       isServerReachable: () => isReachable(request => this.#send(request)),
@@ -261,9 +263,8 @@ class Session implements OpenedSession {
       this.#closeStaleConnections()
       this.#setReady(version)
       const userName = await readUserName(request => this.#send(request)).catch(() => '')
-      if (!isOutdated() && this.state.get().phase === 'ready' && userName !== '') {
+      if (!isOutdated() && this.state.get().phase === 'ready' && userName !== '')
         this.state.set({ ...this.state.get(), userName })
-      }
     } catch (error) {
       const reason = await this.#addCertificateDetails(toErrorBody(error))
       if (isOutdated()) return

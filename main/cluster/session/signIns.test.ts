@@ -14,7 +14,7 @@ test.each([
   "process.kill(process.pid, 'SIGINT'); setInterval(() => {}, 1000)",
   'process.exit(130)',
   'process.exit(1)',
-])('waits for a pending SIGINT before reporting a plugin that exited with %s', async script => {
+])('waits for a possible SIGINT before reporting the failure of the plugin script %j', async script => {
   const controller = new AbortController()
   const { signIns, clock, outcome } = runInTerminal(script, controller.signal)
   await expect.poll(() => clock.activeTimers).toBe(1)

@@ -25,7 +25,7 @@ const folder = mkdtempSync(path.join(tmpdir(), 'tls-'))
 const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
 let ca: TestCa
 let otherCa: TestCa
-let pairs: Record<'host' | 'name' | 'expired' | 'jane' | 'joe', PemPair>
+let pairs: Record<'host' | 'otherHost' | 'expired' | 'jane' | 'joe', PemPair>
 const servers: { close(): unknown }[] = []
 const sessions: OpenedSession[] = []
 
@@ -34,7 +34,7 @@ beforeAll(() => {
   otherCa = new TestCa('another')
   pairs = {
     host: ca.issue('IP:127.0.0.1,DNS:localhost'),
-    name: ca.issue('DNS:kube.example.com'),
+    otherHost: ca.issue('DNS:kube.example.com'),
     expired: ca.issue('IP:127.0.0.1', { isExpired: true }),
     jane: ca.issue('', { subject: '/CN=jane' }),
     joe: ca.issue('', { subject: '/CN=joe' }),
@@ -78,26 +78,26 @@ function open(
 }
 
 test.each([
-  ['that matches the host', 'host', '', 'ready', undefined],
-  ['for another name', 'name', '', 'unreachable', /is for a different hostname.*tls-server-name/],
-  ['that matches tls-server-name', 'name', 'kube.example.com', 'ready', undefined],
+  ['accepts a certificate for the host', 'host', '', 'ready', undefined],
+  ['rejects a certificate for another host', 'otherHost', '', 'unreachable', /is for a different hostname.*tls-server-name/],
+  ['accepts a certificate that matches tls-server-name', 'otherHost', 'kube.example.com', 'ready', undefined],
   [
-    'that matches the host but not tls-server-name',
+    'rejects a certificate that matches the host but not tls-server-name',
     'host',
     'kube.example.com',
     'unreachable',
     /is not valid for kube/,
   ],
-  ['that matches an IP in tls-server-name', 'host', '127.0.0.1', 'ready', undefined],
-  ['that has expired', 'expired', '', 'unreachable', /has expired/],
-] as const)('verifies a certificate %s', async (_name, pair, serverName, phase, message) => {
+  ['accepts a certificate that matches an IP in tls-server-name', 'host', '127.0.0.1', 'ready', undefined],
+  ['rejects an expired certificate', 'expired', '', 'unreachable', /has expired/],
+] as const)('%s', async (_name, pair, serverName, phase, message) => {
   const server = await serve(pairs[pair])
   const state = await waitForState(open(server, { ca: inlinePem(ca.pair.cert), serverName }))
   expect(state.phase).toBe(phase)
   if (message) {
     expect(state.reason?.message).toMatch(message)
     expect(server.requests).toEqual([])
-  } else expect(server.requests[0]?.servername).toBe(serverName.includes('.c') ? serverName : '')
+  } else expect(server.requests[0]?.servername).toBe(net.isIP(serverName) ? '' : serverName)
 })
 
 test('rejects an unknown CA before sending any token', async () => {
@@ -134,7 +134,7 @@ test.each([
     /client key of the user "u".*not a valid private key/,
   ],
   ['a mismatched key', { pair: { certificate: 'jane', key: 'joe' } }, /do not match/],
-] as const)('reports %s with its path or entry', async (_name, badConfig, message) => {
+] as const)('reports %s without connecting', async (_name, badConfig, message) => {
   const server = await serve(pairs.host)
   const tls = 'tls' in badConfig ? (badConfig.tls as { ca: TlsMaterial }) : { ca: inlinePem(ca.pair.cert) }
   const clientCertificate =
@@ -263,7 +263,7 @@ test.each([
     expect((await waitForState(session)).phase).toBe('ready')
     expect(proxy.tunnels).toContain(`127.0.0.1:${server.port}`)
     expect(await echo(session)).toBe('ping')
-    const namedServer = await serve(pairs.name)
+    const namedServer = await serve(pairs.otherHost)
     expect((await waitForState(open(namedServer, tls, { proxyUrl: proxy.url }))).reason?.message).toMatch(
       /different hostname/,
     )
@@ -287,7 +287,7 @@ test("reports a proxy's rejection without leaking the password", async () => {
 })
 
 /** A minimal SOCKS5 proxy that supports only unauthenticated CONNECT. */
-async function startSocksProxy(): Promise<{ readonly url: string; readonly tunnels: number[] }> {
+async function startSocksProxy(): Promise<{ readonly address: string; readonly tunnels: number[] }> {
   const tunnels: number[] = []
   const sockets = new Set<net.Socket>()
   const proxy = net.createServer(socket => {
@@ -314,7 +314,7 @@ async function startSocksProxy(): Promise<{ readonly url: string; readonly tunne
       proxy.close()
     },
   })
-  return { url: `127.0.0.1:${(proxy.address() as net.AddressInfo).port}`, tunnels }
+  return { address: `127.0.0.1:${(proxy.address() as net.AddressInfo).port}`, tunnels }
 }
 
 test.each(['socks5', 'socks5h'])(
@@ -323,12 +323,12 @@ test.each(['socks5', 'socks5h'])(
     const server = await serve(pairs.host)
     const proxy = await startSocksProxy()
     const tls = { ca: inlinePem(ca.pair.cert) }
-    const proxyUrl = `${scheme}://${proxy.url}`
+    const proxyUrl = `${scheme}://${proxy.address}`
     const session = open(server, tls, { proxyUrl })
     expect((await waitForState(session)).phase).toBe('ready')
     expect(proxy.tunnels).toContain(server.port)
     expect(await echo(session)).toBe('ping')
-    const namedServer = await serve(pairs.name)
+    const namedServer = await serve(pairs.otherHost)
     expect((await waitForState(open(namedServer, tls, { proxyUrl }))).reason?.message).toMatch(
       /different hostname/,
     )
@@ -341,7 +341,7 @@ test.each(['socks5', 'socks5h'])(
 )
 
 test('uses the client certificate and tls-server-name for WebSockets', async () => {
-  const server = await serve(pairs.name)
+  const server = await serve(pairs.otherHost)
   const session = open(
     server,
     { ca: inlinePem(ca.pair.cert), serverName: 'kube.example.com' },

@@ -123,15 +123,15 @@ function requireCertificate(pem: string, description: string, context: ResolvedC
 }
 
 function requirePair(pair: CertificatePair, context: ResolvedContext): void {
-  const owner = `of the ${context.userLabel}`
-  requireCertificate(pair.certificate, `client certificate ${owner}`, context)
+  const { userLabel } = context
+  requireCertificate(pair.certificate, `client certificate of the ${userLabel}`, context)
   let isMatch: boolean
   try {
     isMatch = new X509Certificate(pair.certificate).checkPrivateKey(createPrivateKey(pair.key))
   } catch (error) {
-    throw badConfig(context.id, `The client key ${owner} is not a valid private key.`, error)
+    throw badConfig(context.id, `The client key of the ${userLabel} is not a valid private key.`, error)
   }
-  if (!isMatch) throw badConfig(context.id, `The client certificate and key ${owner} do not match.`)
+  if (!isMatch) throw badConfig(context.id, `The client certificate and key of the ${userLabel} do not match.`)
 }
 
 function badConfig(context: string, message: string, cause?: unknown): AppError {

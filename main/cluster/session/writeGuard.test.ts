@@ -11,7 +11,7 @@ import {
 const pods = '/api/v1/namespaces/a/pods'
 const serviceAccount = '/api/v1/namespaces/a/serviceaccounts/default'
 const dryRunQuery = { dryRun: 'All' }
-const createRequest = (request: object): ApiRequest => ({ purpose: 'p', ...request }) as ApiRequest
+const createRequest = (request: object): ApiRequest => ({ purpose: 'test request', ...request }) as ApiRequest
 
 it.each([
   { method: 'GET', path: pods },
@@ -25,7 +25,7 @@ it.each([
   { method: 'POST', path: '/apis/authorization.k8s.io/v1/namespaces/a/localsubjectaccessreviews' },
   { method: 'POST', path: '/apis/authorization.k8s.io/v1/selfsubjectrulesreviews' },
   { method: 'POST', path: '/apis/authentication.k8s.io/v1/selfsubjectreviews' },
-])('allows reads and reviews: %o', request => {
+])('allows reads and access reviews: %o', request => {
   expect(() => assertRequestAllowed(createRequest(request))).not.toThrow()
 })
 
@@ -151,7 +151,7 @@ it.each([
   '/x/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
   '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews/',
   '/apis/authorization.k8s.io/v1/namespaces/a%2Fb/localsubjectaccessreviews',
-])('blocks a path that only resembles a review: %s', path => {
+])('blocks a POST to a path that resembles an allowed review API: %s', path => {
   expect(() => assertRequestAllowed(createRequest({ method: 'POST', path }))).toThrow(/only read requests/)
 })
 
@@ -203,7 +203,7 @@ describe('approved writes', () => {
   ] as const
 
   it.each(approvableRequests)('allows an approved write unless the context is read-only: %o', request => {
-    const approved = createRequest({ ...request, consent: consentTo(request, 'p') })
+    const approved = createRequest({ ...request, consent: consentTo(request, 'test request') })
     expect(() => assertRequestAllowed(approved, true)).toThrow(/is read-only/)
     expect(() => assertRequestAllowed(approved, false)).not.toThrow()
     expect(() => assertRequestAllowed(createRequest(request), false)).toThrow(/only read requests/)
@@ -219,17 +219,17 @@ describe('approved writes', () => {
     { query: { fieldManager: 'other' } },
     { query: { fieldManager: 'gatehouse', force: true } },
     { headers: { 'impersonate-user': 'jane' } },
-    { consent: { purpose: 'p' } },
-    { consent: Object.freeze({ purpose: 'p' }) },
+    { consent: { purpose: 'test request' } },
+    { consent: Object.freeze({ purpose: 'test request' }) },
   ])('blocks a request that differs from the approved one: %o', overrides => {
-    const consent = consentTo(approvableRequests[0], 'p')
+    const consent = consentTo(approvableRequests[0], 'test request')
     expect(() =>
       assertRequestAllowed(createRequest({ ...approvableRequests[0], consent, ...overrides }), false),
     ).toThrow(/only read requests/)
   })
 
   it('allows resending the same request, but not reusing its consent', () => {
-    const consent = consentTo(approvableRequests[0], 'p')
+    const consent = consentTo(approvableRequests[0], 'test request')
     const first = createRequest({ ...approvableRequests[0], consent })
     for (let i = 0; i < 2; i++) expect(() => assertRequestAllowed(first, false)).not.toThrow()
     expect(() => assertRequestAllowed(createRequest({ ...approvableRequests[0], consent }), false)).toThrow(
@@ -264,14 +264,14 @@ describe('approved writes', () => {
   ] as const)('blocks an unsupported request even with consent: %o', request => {
     const testRequest = request as unknown as ApiRequest
     expect(() =>
-      assertRequestAllowed(createRequest({ ...testRequest, consent: consentTo(testRequest, 'p') }), false),
+      assertRequestAllowed(createRequest({ ...testRequest, consent: consentTo(testRequest, 'test request') }), false),
     ).toThrow(/only read requests/)
   })
 })
 
-describe('connections', () => {
-  const testRequest = (overrides: object): ChannelRequest => ({
-    ...{ path: `${pods}/x/exec`, query: [['command', 'sh']], protocols: [], purpose: 'p' },
+describe('WebSocket channels', () => {
+  const channelRequest = (overrides: object): ChannelRequest => ({
+    path: `${pods}/x/exec`, query: [['command', 'sh']], protocols: [], purpose: 'test request',
     ...(overrides as Partial<ChannelRequest>),
   })
 
@@ -287,8 +287,8 @@ describe('connections', () => {
     },
     { path: `${pods}/x/portforward`, query: [['ports', '80']] },
   ])('allows exec, attach and port-forward unless the context is read-only: %o', overrides => {
-    expect(() => assertChannelAllowed(testRequest(overrides), false)).not.toThrow()
-    expect(() => assertChannelAllowed(testRequest(overrides), true)).toThrow(/is read-only/)
+    expect(() => assertChannelAllowed(channelRequest(overrides), false)).not.toThrow()
+    expect(() => assertChannelAllowed(channelRequest(overrides), true)).toThrow(/is read-only/)
   })
 
   it.each([
@@ -318,6 +318,6 @@ describe('connections', () => {
     },
     { path: `${pods}/x/attach`, query: [['command', 'sh']] },
   ])('blocks other paths and parameters: %o', overrides => {
-    expect(() => assertChannelAllowed(testRequest(overrides), false)).toThrow(/only to Pods/)
+    expect(() => assertChannelAllowed(channelRequest(overrides), false)).toThrow(/only to Pods/)
   })
 })

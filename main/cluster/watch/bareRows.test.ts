@@ -16,7 +16,7 @@ async function list(namespace: string) {
   const names = new Set<string>()
   const ignore = (): void => undefined
   const store: WatchStore = {
-    ...{ setColumns: ignore, begin: ignore, remove: ignore, commit: ignore, clear: ignore },
+    setColumns: ignore, begin: ignore, remove: ignore, commit: ignore, clear: ignore,
     put: item => void names.add(`${item.namespace}/${item.name}`),
   }
   const target = { resource: pods, namespace, labelSelector: '', fieldSelector: '' }
@@ -30,7 +30,7 @@ async function list(namespace: string) {
   return { watch, names }
 }
 
-test('lists rows without an object in one namespace', async () => {
+test('uses the requested namespace for rows that have no object', async () => {
   const { watch, names } = await list('shop')
   await expect.poll(() => watch.isSynced).toBe(true)
   expect([...names]).toEqual(['shop/web'])

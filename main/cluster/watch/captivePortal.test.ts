@@ -58,11 +58,11 @@ test.each([
   ['as HTML', 'text/html; charset=utf-8', '<!DOCTYPE html>\n<html>\n<p>Log in</p>\n</html>\n'],
   ['as single-line HTML', 'text/html', '<html><p>Log in</p></html>'],
   ['as plain text', 'text/plain', 'Log in\nhere\n'],
-  ['with no type', '', '<html>\n<p>Log in</p>\n</html>\n'],
-  ['as a single line with no type', '', '<html><p>Log in</p></html>'],
+  ['without a content type', '', '<html>\n<p>Log in</p>\n</html>\n'],
+  ['as a single line without a content type', '', '<html><p>Log in</p></html>'],
   ['with a JSON content type', 'application/json', '<html><p>Log in</p></html>'],
 ])(
-  'reports a page served %s, backs off and limits logging',
+  'reports a login page served %s, backs off and limits logging',
   async (_label, type, page) => {
     server.handler = (_request, response) =>
       Boolean(response.writeHead(200, type === '' ? {} : { 'content-type': type }).end(page))
@@ -82,7 +82,7 @@ test.each([
   10_000,
 )
 
-test('fails only the watch if just API paths return a page', async () => {
+test('fails the watch but not the session if only /api paths return a web page', async () => {
   server.handler = ({ url }, response) =>
     url.startsWith('/api/') && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
   open()
@@ -106,7 +106,7 @@ test('detects a portal that appears later and backs off', async () => {
   expect(server.requests.length - initialRequestCount).toBeLessThan(20)
 })
 
-test('rechecks the connection when a request returns a page', async () => {
+test('rechecks the connection when a request returns a web page', async () => {
   let isPortal = false
   server.handler = (_request, response) =>
     isPortal && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))

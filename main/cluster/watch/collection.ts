@@ -142,11 +142,11 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     const { version, lastByteAt } = this
     if (connection === null || version === '') return 'alive'
     try {
-      const check = await this.#open(timeoutMs, this.#lifetime.signal, signal =>
+      const testWatch = await this.#open(timeoutMs, this.#lifetime.signal, signal =>
         checkRequest(this.#requestOptions(signal), version),
       )
       // The headers show that the server is alive. Read the body in the background.
-      void detectMissedEvents(check, this.#environment.clock).then(hasMissed => {
+      void detectMissedEvents(testWatch, this.#environment.clock).then(hasMissed => {
         const isStillSilent = this.#connection === connection && this.lastByteAt === lastByteAt
         if (!hasMissed || !isStillSilent) return
         this.#environment.delivery.verify()

@@ -20,9 +20,9 @@ export class Connection {
   #interruption: Outcome | null = null
   #resolveRead: ((chunk: Chunk) => void) | null = null
 
-  private constructor(response: ApiResponse, abort: (isOpen: boolean) => void) {
+  private constructor(response: ApiResponse, cleanUp: (isOpen: boolean) => void) {
     this.#response = response
-    this.#abort = abort
+    this.#abort = cleanUp
     this.#iterator = response.body[Symbol.asyncIterator]()
   }
 

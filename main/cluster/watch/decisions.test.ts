@@ -54,7 +54,7 @@ const cases: readonly [string, ReflectorState, Step, Outcome, string][] = [
     'poll, keep, poll',
   ],
   [
-    'resumes from the version after a normal close',
+    'resumes the watch after a normal close',
     watchingState,
     'watch',
     { type: 'ended' },
@@ -89,14 +89,14 @@ const cases: readonly [string, ReflectorState, Step, Outcome, string][] = [
     'stream, stale, backoff',
   ],
   [
-    'resumes from the version after EHOSTUNREACH',
+    'resumes the watch after EHOSTUNREACH',
     watchingState,
     'watch',
     failed('unreachable', undefined, { reason: 'EHOSTUNREACH' }),
     'watch, stale, backoff',
   ],
   ['renews a watch immediately', watchingState, 'watch', { type: 'renewed' }, 'watch, keep, none'],
-  ['resumes with jitter after a wake-up', watchingState, 'watch', { type: 'woken' }, 'watch, keep, backoff'],
+  ['resumes with backoff after system sleep', watchingState, 'watch', { type: 'woken' }, 'watch, keep, backoff'],
   [
     'paginates if the initial events never end',
     initialState,
@@ -213,7 +213,8 @@ const cases: readonly [string, ReflectorState, Step, Outcome, string][] = [
 ]
 
 test.each(cases)('%s', (_label, state, step, outcome, expected) => {
-  expect(summarize(decideNextStep(state, step, outcome, state.failures > 0 ? 0 : 5000))).toBe(expected)
+  const connectedMs = state.failures > 0 ? 0 : 5000
+  expect(summarize(decideNextStep(state, step, outcome, connectedMs))).toBe(expected)
 })
 
 describe('backoff', () => {
@@ -235,7 +236,7 @@ describe('backoff', () => {
     expect(decideRepeatedly({ type: 'ended' }, 10, 5).wait).toEqual({ type: 'backoff', failures: 4 })
   })
 
-  test('grows when versions expire repeatedly', () => {
+  test('grows when the resourceVersion expires repeatedly', () => {
     expect(decideRepeatedly(failed('gone', 410), 5000, 5).wait).toEqual({ type: 'backoff', failures: 4 })
   })
 

@@ -230,7 +230,7 @@ function retry(state: ReflectorState, step: Step, error: AppErrorBody): Decision
   // versions undetectably, so relist.
   const hasVersion = state.hasVersion && error.reason !== 'ECONNREFUSED'
   const next = { ...state, failures: state.failures + 1, hasVersion }
-  const seconds = error.retryAfterSeconds
+  const { retryAfterSeconds } = error
   // A server that fails streaming lists may still serve pages, so alternate between them.
   const tryPages = step === 'stream' && error.kind === 'serverFault' && state.failures % 2 === 1
   // The server returns exactly this message while its watch cache starts up, so do not report it at first. A
@@ -241,13 +241,13 @@ function retry(state: ReflectorState, step: Step, error: AppErrorBody): Decision
     status: isStarting ? keepStatus : { type: 'stale', error },
     step: tryPages ? 'pages' : getResumeStep(next),
     wait:
-      seconds === undefined
+      retryAfterSeconds === undefined
         ? {
             type: 'backoff',
             failures: next.failures,
             ...(error.kind === 'serverFault' ? { maxDelayMs: maxServerErrorRetryMs } : {}),
           }
-        : { type: 'pause', milliseconds: Math.max(seconds, 1) * 1000 },
+        : { type: 'pause', milliseconds: Math.max(retryAfterSeconds, 1) * 1000 },
   }
 }
 

@@ -48,17 +48,17 @@ describe('rows', () => {
   const reorderedMetadata = { name, managedFields: fieldEntries, ...others }
 
   test.each([
-    ['in the order of the Go types', { ...metadata, managedFields: fieldEntries }],
-    ['before all others', { labels: {}, managedFields: fieldEntries, ...metadata }],
+    ['last, as the API server sends it', { ...metadata, managedFields: fieldEntries }],
+    ['before the name and UID', { labels: {}, managedFields: fieldEntries, ...metadata }],
     ['in the middle', { generation: 1, managedFields: fieldEntries, ...metadata, labels: {} }],
     ['before another array', { labels: {}, ...reorderedMetadata, ownerReferences: [{ uid: 'o' }] }],
     [
-      'also inside a string',
+      'also mentioned in a label value',
       { ...metadata, labels: { a: ',"managedFields":[' }, managedFields: fieldEntries },
     ],
     ['absent', metadata],
     ['empty', { ...metadata, managedFields: [] }],
-  ])('are the same with managedFields %s', (_label, shape) => {
+  ])('decode identically when managedFields is %s', (_label, shape) => {
     expect(decode({ type: 'ADDED', object: table(shape) })).toMatchObject([
       { type: 'put', item: { ...expected, cells: ['web'] } },
     ])

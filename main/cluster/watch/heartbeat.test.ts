@@ -66,11 +66,11 @@ function setUp(count: number) {
   const streams = Array.from({ length: count }, () => new FakeStream(clock))
   for (const stream of streams) heartbeat.add(stream)
   const removeCallbacks = streams.map(stream => () => heartbeat.remove(stream))
-  return { clock, session, streams, releases: removeCallbacks }
+  return { clock, session, streams, removeCallbacks }
 }
 
 test.each([1, 7, 50, 200])(
-  '%d silent watches and four polls send at most 12 requests in any minute',
+  'sends at most 12 requests per minute for four polls and %d silent watch(es)',
   async count => {
     const { clock, session, streams } = setUp(count)
     const poll = (intervalMs: number, requests: number, sent: number[] = []): number[] => {
@@ -91,7 +91,7 @@ test.each([1, 7, 50, 200])(
   },
 )
 
-test('many queued rechecks do not delay a poll', async () => {
+test('runs a poll ahead of a backlog of rechecks', async () => {
   const { clock, session } = setUp(0)
   const budget = getRequestBudget(session, clock)
   const order: string[] = []
@@ -120,7 +120,7 @@ test('does not check active streams', async () => {
   expect(streams[0]!.checkTimes).toEqual([])
 })
 
-test('a silent server makes every watch stale and reconnects the session', async () => {
+test('stalls every watch and reports the session as unresponsive if the server is silent', async () => {
   const { clock, session, streams } = setUp(3)
   for (const stream of streams) stream.result = 'silent'
   await clock.advance(9000)
@@ -128,7 +128,7 @@ test('a silent server makes every watch stale and reconnects the session', async
   expect(session.unresponsiveReportCount).toBe(1)
 })
 
-test('marks the session and quiet watches stale as of the last server response', async () => {
+test('marks the session and silent watches stale as of the last server response', async () => {
   const { clock, session, streams } = setUp(2)
   const reportSpy = vi.spyOn(session, 'reportUnresponsive')
   const phases = new PhaseTracker(clock)
@@ -176,7 +176,7 @@ test('detects sleep from a late timer and wakes the session within a second', as
 })
 
 test('stops its timer when the last stream is removed', async () => {
-  const { clock, releases: removeCallbacks } = setUp(2)
+  const { clock, removeCallbacks } = setUp(2)
   removeCallbacks[0]!()
   expect(clock.timers).toHaveLength(1)
   removeCallbacks[1]!()

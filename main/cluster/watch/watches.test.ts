@@ -60,10 +60,12 @@ async function eventually(check: () => void): Promise<void> {
   }
 }
 
-const expectLive = (watch: ObjectWatch) => () => {
-  expect(watch.phase.get().phase).toBe('live')
-  expect([...watch.objects.keys()].sort()).toEqual(server.names)
-}
+/** Waits until the watch is live and has the same objects as the server. */
+const waitUntilLive = (watch: ObjectWatch) =>
+  eventually(() => {
+    expect(watch.phase.get().phase).toBe('live')
+    expect([...watch.objects.keys()].sort()).toEqual(server.names)
+  })
 const phaseSequence = () =>
   phases.map(({ phase }) => phase).filter((phase, index, all) => phase !== all[index - 1])
 const countLists = () => server.requests.filter(({ query }) => query.get('watch') === null).length
@@ -73,10 +75,10 @@ const countStreams = () =>
 describe('initial sync', () => {
   test('lists and watches with a single streaming request', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     server.put('shop/d')
     server.remove('shop/a')
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     expect(server.requests).toHaveLength(1)
     expect(phaseSequence()).toEqual(['waiting', 'loading', 'live'])
   })
@@ -85,9 +87,9 @@ describe('initial sync', () => {
     server.canStream = false
     for (let index = 0; index < 1200; index++) server.put(`shop/p${index}`)
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     server.put('shop/later')
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     expect(countLists()).toBe(3)
     expect(phases).toContainEqual({ phase: 'loading', received: 500, total: 1203 })
   })
@@ -99,7 +101,7 @@ describe('initial sync', () => {
       return true
     }
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     expect(countLists()).toBe(1)
   })
 
@@ -116,9 +118,9 @@ describe('initial sync', () => {
     expect(watch.objects.size).toBe(3)
   })
 
-  test('a watch that stops in the middle of an event is stale until it is reopened', async () => {
+  test('becomes stale and reconnects if the stream stalls in the middle of an event', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     server.sendRaw('{"type":"MODIF')
     await eventually(() => expect(phaseSequence().slice(-2)).toEqual(['stale', 'live']))
   })
@@ -126,7 +128,7 @@ describe('initial sync', () => {
   test('polls a kind that does not support watch', async () => {
     api = new TestApi(session, [{ ...pods, verbs: ['list'] }])
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     expect(server.requests.every(({ query }) => query.get('watch') === null)).toBe(true)
   })
 
@@ -148,18 +150,18 @@ describe('initial sync', () => {
     expect(server.requests).toHaveLength(0)
     expect(watch.phase.get()).toEqual({ phase: 'waiting' })
     session.setPhase('ready')
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     expect(server.requests).toHaveLength(1)
   })
 
   test('shares one stream between equal targets until the last release', async () => {
     const first = open()
     const second = open()
-    await eventually(expectLive(first))
+    await waitUntilLive(first)
     expect(server.streams.size).toBe(1)
     first.release()
     server.put('shop/d')
-    await eventually(expectLive(second))
+    await waitUntilLive(second)
     second.release()
     await eventually(() => expect(server.streams.size).toBe(0))
   })
@@ -168,7 +170,7 @@ describe('initial sync', () => {
 describe('content', () => {
   test('strips managedFields and last-applied-configuration from metadata, and sets the kind', async () => {
     const watch = open('metadata')
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     const object = watch.objects.get('shop/a')!
     expect(object.metadata.managedFields).toBeUndefined()
     expect(object.metadata.annotations).toEqual({ kept: 'yes' })
@@ -178,14 +180,14 @@ describe('content', () => {
   test('sets kind and apiVersion on list items', async () => {
     server.canStream = false
     const watch = open('objects')
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     expect(watch.objects.get('shop/a')).toMatchObject({ kind: 'Pod', apiVersion: 'v1' })
     expect(watch.objects.get('shop/a')?.metadata.managedFields).toHaveLength(1)
   })
 
   test('advances the version on a bookmark without adding an object', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     server.version = 5000
     server.bookmark()
     await new Promise(resolve => setTimeout(resolve, 50))
@@ -198,29 +200,32 @@ describe('content', () => {
 describe('recovery', () => {
   test('stays live and resumes when the server closes the watch', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     await new Promise(resolve => setTimeout(resolve, 1100))
     server.endStreams()
     server.put('shop/d')
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     expect(phaseSequence()).toEqual(['waiting', 'loading', 'live'])
     expect(countStreams()).toBe(1)
   })
 
   test('reconnects after a disconnect without missing events', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     server.dropConnections()
     server.put('shop/d')
     server.remove('shop/b')
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     expect(phaseSequence()).toEqual(['waiting', 'loading', 'live'])
   })
 
   test('keeps stale rows while the server is unreachable', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
-    server.script = (_, response) => response.destroy() !== undefined
+    await waitUntilLive(watch)
+    server.script = (_, response) => {
+      response.destroy()
+      return true
+    }
     const disconnectedAt = Date.now()
     server.dropConnections()
     await eventually(() => expect(watch.phase.get().phase).toBe('stale'))
@@ -230,35 +235,35 @@ describe('recovery', () => {
     expect(watch.objects.size).toBe(3)
     server.put('shop/d')
     server.script = null
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
   })
 
-  test.each(['410 in the stream', '410 response'])('relists and keeps the rows after a %s', async variant => {
+  test.each(['410 ERROR event', '410 response'])('relists and keeps the rows after a %s', async variant => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     let minSize = 3
     watch.subscribe(() => {
       minSize = Math.min(minSize, watch.objects.size)
     })
     server.put('shop/d')
     server.compact()
-    if (variant === '410 in the stream') server.sendError(410, 'Expired')
+    if (variant === '410 ERROR event') server.sendError(410, 'Expired')
     else server.endStreams()
     await eventually(() => expect(countStreams()).toBe(2))
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     expect(minSize).toBeGreaterThanOrEqual(3)
     expect(phaseSequence()).toEqual(['waiting', 'loading', 'live', 'relisting', 'live'])
   })
 
   test('backs off on repeated 410 errors', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     const requestsBefore = server.requests.length
     const interval = setInterval(() => server.sendError(410, 'Expired'), 5)
     await new Promise(resolve => setTimeout(resolve, 2000))
     clearInterval(interval)
     expect(server.requests.length - requestsBefore).toBeLessThan(8)
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
   })
 
   test('restarts pagination after a 410', async () => {
@@ -271,14 +276,14 @@ describe('recovery', () => {
       return true
     }
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     expect(secondPageRequests).toBe(2)
     expect(countLists()).toBe(5)
   })
 
   test('retries the version check and relists after a restore from backup', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     let checkCount = 0
     server.script = ({ query }, response) => {
       if (query.get('resourceVersionMatch') !== 'NotOlderThan' || query.has('watch')) return false
@@ -287,13 +292,13 @@ describe('recovery', () => {
       return true
     }
     server.restoreWithout('shop/b')
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     expect(checkCount).toBe(3)
   })
 
   test('waits for a login after a 401', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     server.script = (_, response) => {
       sendFailure(response, 401, 'Unauthorized')
       return true
@@ -306,7 +311,7 @@ describe('recovery', () => {
     server.script = null
     server.put('shop/d')
     session.setPhase('ready')
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
   })
 
   test('reports readable namespaces after a 403', async () => {
@@ -333,7 +338,7 @@ describe('recovery', () => {
     expect(server.requests).toHaveLength(2)
     server.script = null
     session.wake()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
   })
 
   test('lists objects when only watch is forbidden', async () => {
@@ -343,12 +348,12 @@ describe('recovery', () => {
       return true
     }
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
   })
 
   test('reports a removed kind after a 404 until discovery has it again', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     server.script = (_, response) => {
       sendFailure(response, 404, 'NotFound')
       return true
@@ -361,12 +366,12 @@ describe('recovery', () => {
     await eventually(() => expect(watch.phase.get()).toMatchObject({ phase: 'kindGone' }))
     server.script = null
     api.discovery.set(discovery)
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
   })
 
   test('honors Retry-After on a 429', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     const requestTimes: number[] = []
     server.script = (_, response) => {
       requestTimes.push(Date.now())
@@ -378,7 +383,7 @@ describe('recovery', () => {
     server.endStreams()
     await eventually(() => expect(watch.phase.get()).toMatchObject({ phase: 'stale' }))
     expect(watch.phase.get()).toMatchObject({ reason: { kind: 'throttled' }, retryAt: expect.any(Number) })
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     expect(requestTimes[1]! - requestTimes[0]!).toBeGreaterThanOrEqual(990)
   })
 
@@ -386,10 +391,10 @@ describe('recovery', () => {
     'relists with a reason after the malformed line %j',
     async line => {
       const watch = open()
-      await eventually(expectLive(watch))
+      await waitUntilLive(watch)
       server.sendRaw(line)
       await eventually(() => expect(countStreams()).toBe(2))
-      await eventually(expectLive(watch))
+      await waitUntilLive(watch)
       expect(phases).toContainEqual(
         expect.objectContaining({
           phase: 'relisting',
@@ -408,7 +413,7 @@ describe('recovery', () => {
     await eventually(() => expect(countLists()).toBeGreaterThan(0))
     expect(watch.phase.get()).toMatchObject({ phase: 'failed', error: { kind: 'serverFault' } })
     server.script = null
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
   })
 
   test('retries immediately on wake', async () => {
@@ -420,9 +425,12 @@ describe('recovery', () => {
     }
     watches = createWatches({ clock, random: () => 0.5, log: (_level, message) => logLines.push(message) })
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     areTimersFrozen = true
-    server.script = (_, response) => response.destroy() !== undefined
+    server.script = (_, response) => {
+      response.destroy()
+      return true
+    }
     server.dropConnections()
     await new Promise(resolve => setTimeout(resolve, 300))
     const { length } = server.requests
@@ -431,38 +439,38 @@ describe('recovery', () => {
     areTimersFrozen = false
     server.script = null
     session.wake()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
   })
 
   test('becomes stale when the server is silent, then recovers', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     const stalledAt = Date.now()
     server.isStalled = true
     server.put('shop/d')
     await eventually(() => expect(watch.phase.get().phase).toBe('stale'))
     expect((watch.phase.get() as { since: number }).since).toBeLessThanOrEqual(stalledAt)
     server.isStalled = false
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
   })
 
-  test('relists a dead stream whose version has expired', async () => {
+  test('relists if the stream stalls and its resourceVersion has expired', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     server.streams.clear()
     server.put('shop/d')
     server.compact()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
   })
 
-  test('detects a single dead stream without missing events', async () => {
+  test('recovers from a stalled stream on a healthy server without missing events', async () => {
     const watch = open()
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     // The server forgets the stream; the connection stays open and silent.
     server.streams.clear()
     server.put('shop/d')
     server.remove('shop/a')
-    await eventually(expectLive(watch))
+    await waitUntilLive(watch)
     expect(phaseSequence()).toEqual(['waiting', 'loading', 'live'])
   })
 })

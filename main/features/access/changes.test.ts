@@ -58,7 +58,7 @@ it("reports lost permissions when an aggregated role's last source role is delet
   ])
 })
 
-it('handles a binding with 5,000 subjects and skips one that already has the permissions', () => {
+it('handles a binding with 5,000 subjects and skips a subject that already has the permissions', () => {
   const rules = numberedNames('r', 80).map(resource => ({
     apiGroups: [''],
     resources: [resource],
@@ -189,7 +189,7 @@ describe('escalation paths', () => {
       expect(effects.map(({ id }) => id)).toEqual(['permissionsGained'])
   })
 
-  it('searches bindings with more than 1,000 subjects', () => {
+  it('finds an escalation path in a cluster with more than 1,000 subjects', () => {
     expect(addObjects(jobGrant, [bindingTo('many', numberedNames('u', 1000))])).toMatchObject({
       effects: [{ id: 'escalation' }, { id: 'permissionsGained' }],
       gaps: [],

@@ -43,7 +43,7 @@ export function malformedMessages({ malformed }: AccessModel): readonly string[]
 /** Reads roles and bindings, and rebuilds the model only when one of them has changed. */
 export class RbacReader {
   #items: readonly KubeObject[] = []
-  #cache: Omit<Rbac, 'notes' | 'gaps'> = { objects: [], model: new AccessModel([]) }
+  #cache: Pick<Rbac, 'objects' | 'model'> = { objects: [], model: new AccessModel([]) }
 
   /** @param namespace the namespace whose roles and bindings are needed: empty for all, `*` for none */
   read(sources: Sources, namespace = ''): Rbac {

@@ -56,11 +56,11 @@ describe('access reviews', () => {
   const objects = ['a', 'b', 'c', 'd'].flatMap(user => grant(user, 'get', 'secrets'))
   const queryWhoCan = (setup: Setup) => whoCan(createInput(objects, setup))
 
-  it('reports nothing if they agree with RBAC', () => {
+  it('reports no disagreement if the reviews match RBAC', () => {
     expect(queryWhoCan({})).toMatchObject({ disagreements: [], warnings: [], isReviewing: false })
   })
 
-  it('is incomplete if the cluster has a webhook authorizer', () => {
+  it('marks results as incomplete if the cluster has a webhook authorizer', () => {
     expect(queryWhoCan({ hasWebhook: true }).disagreements).toEqual([
       expect.stringContaining('webhook authorizer'),
     ])
@@ -129,7 +129,7 @@ describe('query scope', () => {
     expect(users.map(item => item.name).toSorted()).toEqual(expected.split(' '))
   })
 
-  it('explains which RoleBindings count', () => {
+  it('adds a note if RoleBindings are excluded from the result', () => {
     expect(queryWhoCan('get', 'secrets', '').notes).toEqual([])
     expect(queryWhoCan('delete', 'namespaces', '*').notes).toEqual([
       expect.stringContaining('are not included'),
@@ -163,7 +163,7 @@ it('counts the other subjects that can read a Secret with list or watch', () => 
   for (const verb of ['get,list,watch', 'get,watch', 'delete']) expect(notesOf(verb)).toEqual([])
 })
 
-describe('comparing permissions', () => {
+describe('subject permissions', () => {
   const objects = [
     ...grant('ada', 'get', 'pods'),
     ...grant('ada', 'delete', 'secrets'),
@@ -199,7 +199,7 @@ describe('comparing permissions', () => {
       expect(getPermissions(subject).note).toBe('')
   })
 
-  it('marks a subject as incomplete if bindings are unreadable', () => {
+  it('marks permissions as incomplete if bindings are unreadable', () => {
     expect(getPermissions('ada').isComplete).toBe(true)
     expect(getPermissions('ada', objects, unreadableNotes).isComplete).toBe(false)
   })

@@ -110,8 +110,8 @@ function getSecretReaderNotes(
 export function whoCan(input: AccessQueryInput): WhoCanResult {
   const { request, requests, isUnknownResource, rbac, self } = input
   const subjects = findAllowedSubjects(input).map(({ byVerb, ...subject }, index): AllowedSubject => {
-    const scopes = groupScopes(byVerb, entry =>
-      index < maxReviews ? reviewAccess(input, identityOfSubject(subject), entry, true) : skippedReview,
+    const scopes = groupScopes(byVerb, scoped =>
+      index < maxReviews ? reviewAccess(input, identityOfSubject(subject), scoped, true) : skippedReview,
     )
     const worstScope = scopes.find(({ review }) => review.state !== 'allowed') ?? scopes[0]
     const verbs = byVerb.map(entry => entry.request.verb)

@@ -15,7 +15,7 @@ const dayMs = 86_400_000
 describe('decodeBundle', () => {
   it('decodes the subject, issuer, validity and CA flag', () => {
     const { certificates, invalidCount, failure } = decodeBundle(base64(pem.ca))
-    expect({ rejected: invalidCount, failure }).toEqual({ rejected: 0, failure: '' })
+    expect({ invalidCount, failure }).toEqual({ invalidCount: 0, failure: '' })
     expect(certificates).toMatchObject([
       {
         subject: 'CN=acme-ca, O=Acme',
@@ -67,7 +67,7 @@ describe('decodeBundle', () => {
     ['Cg==', 'notPem'],
     ['Ag==', 'notPem'],
     [Buffer.from('-----BEGIN CERTIFICATE-----\nAAAA').toString('base64'), 'notPem'],
-  ])('%j fails as %s', (text, failure) => {
+  ])('rejects %j with the reason %s', (text, failure) => {
     expect(decodeBundle(text)).toEqual({ certificates: [], invalidCount: 0, failure })
   })
 

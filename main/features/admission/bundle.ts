@@ -68,7 +68,7 @@ const maxCachedBundles = 1000
 export type BundleDecoder = typeof decodeBundle
 
 /** Returns a memoized `decodeBundle`. Configurations change far more often than their bundles. */
-export function createBundleDecoder(): (caBundle: string) => CertificateBundle {
+export function createBundleDecoder(): BundleDecoder {
   const cache = new LRUCache<string, CertificateBundle>({
     max: maxCachedBundles,
     memoMethod: text => decodeBundle(text),

@@ -19,7 +19,6 @@ export function readCatalog(
 ): PolicyCatalog {
   const snapshot = policySnapshot(sources)
   const { policies, ...rest } = buildNativeCatalog(snapshot)
-  const id = 'expression-fails' as const
   const expressionFindings = getFindings()?.findings.filter(
     finding => /^(expression|mutation)-/.test(finding.id) && finding.severity === 'high',
   )
@@ -29,7 +28,7 @@ export function readCatalog(
     )
     const problem = failure && {
       ...failure,
-      id,
+      id: 'expression-fails' as const,
       label: 'expression fails',
       detail: failure.evidence.join(' '),
     }

@@ -83,7 +83,7 @@ const info = (group: string, version: string, resource: string, kind: string): R
   singular: '',
   shortNames: [],
   categories: [],
-  namespaced: !['namespaces'].includes(resource) && group !== admissionGroup,
+  namespaced: resource !== 'namespaces' && group !== admissionGroup,
   verbs: [],
   preferred: true,
   subresources: [],
@@ -177,8 +177,7 @@ describe('the policy view', () => {
       notifyCount += 1
     })
     return {
-      ...fixture,
-      state,
+      ...fixture, stream: state,
       take: () => state.take() as PolicyInventory | undefined,
       notifyCount: () => notifyCount,
     }
@@ -200,7 +199,7 @@ describe('the policy view', () => {
   })
 
   it('watches only the parameters that bindings currently reference', () => {
-    const { watches, clock, take, state } = open()
+    const { watches, clock, take, stream: state } = open()
     watches.set('/v1/configmaps', inNamespace('ConfigMap', 'shop', 'one'))
     watches.set(policyKey, policy)
     watches.set(bindingKey, bindingTo('one'))
@@ -274,7 +273,7 @@ describe('the webhook view', () => {
     state.close()
   })
 
-  it('recomputes periodically to detect expired certificates', () => {
+  it('reschedules the certificate expiry check without notifying when nothing has expired', () => {
     const { watches, clock, handlers } = harness()
     let notifyCount = 0
     watches.store.set(webhookKey, [webhookInNamespace('acme')])
@@ -288,7 +287,7 @@ describe('the webhook view', () => {
     expect(clock.timers.size).toBe(1)
   })
 
-  it('never links a Service of another namespace', () => {
+  it('ignores a Service with the same name in another namespace', () => {
     const { watches, handlers } = harness()
     watches.store.set(webhookKey, [webhookInNamespace('acme')])
     watches.store.set('/v1/services', [inNamespace('Service', 'shop', 'hook')])
@@ -315,5 +314,8 @@ it.each(['admission.policies', 'admission.webhooks'] as const)('%s leaves nothin
 it('throws for a context that is not open', () => {
   const { handlers } = harness()
   expect(() => handlers['admission.policies']({ context: 'x' }, () => undefined)).toThrow(AppError)
+  })
+  
+  it('formats the API version of the admission group', () => {
   expect(apiVersionOf({ group: admissionGroup, version: 'v1' })).toBe(`${admissionGroup}/v1`)
 })

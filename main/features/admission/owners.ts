@@ -44,7 +44,7 @@ export class OwnerIndex {
     const onChange = (): void => {
       const isLoading = this.#kindWatches
         .values()
-        .some(kind => kind.source().state === 'loading' || kind.isFallbackLoading)
+        .some(watch => watch.source().state === 'loading' || watch.isFallbackLoading)
       if (!isLoading && this.#kindWatches.size === ownedKinds.size) this.#loaded.resolve()
       this.#options.onChange?.()
     }
@@ -71,7 +71,7 @@ export class OwnerIndex {
   close(): void {
     this.#isClosed = true
     this.#loaded.resolve()
-    for (const kind of this.#kindWatches.values()) kind.close()
+    for (const watch of this.#kindWatches.values()) watch.close()
   }
 
   #controllerOf(object: AuditedObject): AuditedObject {

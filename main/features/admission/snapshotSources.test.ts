@@ -116,7 +116,7 @@ describe('missing webhook Service', () => {
       [webhookConfig(), object('Service', 'a', 'shop'), kubeSystem],
       'high service-missing',
     ],
-  ])('has the right severity when the snapshot %s', (_case, objects, expected) => {
+  ])('picks the problem and severity for a snapshot that %s', (_case, objects, expected) => {
     expect(readWebhook(...objects).codes).toContain(expected)
   })
 })

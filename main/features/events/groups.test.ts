@@ -18,15 +18,13 @@ let lastId = 0
 function parseEvent(object: object): EventSummary {
   const name = `e${++lastId}`
   store.put({
-    ...{
-      namespace: 'shop',
-      name,
-      uid: `uid-${name}`,
-      version: '1',
-      created: 5000,
-      deleting: false,
-      cells: [],
-    },
+    namespace: 'shop',
+    name,
+    uid: `uid-${name}`,
+    version: '1',
+    created: 5000,
+    deleting: false,
+    cells: [],
     object: object as never,
   })
   const event = store.summaries.get(`shop/${name}`)

@@ -50,8 +50,11 @@ export class OpenChannel implements StreamSource<{ readonly input: string }, Cha
     const messages = this.#buffer
     this.#buffer = []
     return {
-      ...{ phase: this.#phase, protocol: this.#socket?.protocol ?? '' },
-      ...{ messages, total: this.#totalCount, skipped: this.#skippedCount },
+      phase: this.#phase,
+      protocol: this.#socket?.protocol ?? '',
+      messages,
+      total: this.#totalCount,
+      skipped: this.#skippedCount,
       ...(this.#closeCode === undefined ? {} : { code: this.#closeCode }),
       ...(this.#error === undefined ? {} : { error: this.#error }),
     }

@@ -74,7 +74,7 @@ describe('getFieldDetails', () => {
     expect(findField('port')?.type).toBe('integer or string')
   })
 
-  it("finds a list item's field with or without the [] step", () => {
+  it("finds a list item's field with or without the [] path segment", () => {
     expect(getFieldDetails(createSchema(), ['spec', 'parts', 'name']).field.documentation).toBe(
       'Identifies the item.',
     )
@@ -99,7 +99,7 @@ it('marks recursive types and visits each field once', () => {
   expect(new Set(paths).size).toBe(paths.length)
 })
 
-it('searches field names, then documentation', () => {
+it('searches field names and documentation', () => {
   expect(searchFields(createSchema(), 'name').map(({ path }) => path.join('.'))).toEqual([
     'spec.parts.[].name',
   ])

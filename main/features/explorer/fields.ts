@@ -32,11 +32,10 @@ function fieldNotFoundError(schema: KindSchema, path: readonly string[]): AppErr
   const validDepth = path.findLastIndex((_step, index) => nodeAt(schema, path.slice(0, index)) !== null)
   const parent = nodeAt(schema, path.slice(0, Math.max(0, validDepth)))
   const names = parent === null ? [] : childrenOf(schema, parent).map(({ name }) => name)
-  return appError(
-    'gone',
-    `Field ${path.join('.')} not found. ${names.length === 0 ? `${path.slice(0, validDepth).join('.')} has no fields.` : `${validDepth === 0 ? 'Top-level fields' : `Fields of ${path.slice(0, validDepth).join('.')}`}: ${names.join(', ')}.`}`,
-    'NoField',
-  )
+  const parentPath = path.slice(0, validDepth).join('.')
+  const heading = validDepth === 0 ? 'Top-level fields' : `Fields of ${parentPath}`
+  const hint = names.length === 0 ? `${parentPath} has no fields.` : `${heading}: ${names.join(', ')}.`
+  return appError('gone', `Field ${path.join('.')} not found. ${hint}`, 'NoField')
 }
 
 /** Yields all fields breadth-first, without descending into recursive types. */
@@ -121,14 +120,14 @@ export function diffSchemas(from: KindSchema, to: KindSchema): readonly VersionD
 }
 
 function describeChange(a: SchemaField, b: SchemaField): string {
-  const diff = (before: string, after: string, label: (text: string) => string): readonly string[] =>
-    before === after ? [] : [`${label(before || 'none')} → ${after || 'none'}`]
+  const diff = (before: string, after: string, label: string): readonly string[] =>
+    before === after ? [] : [`${label} ${before || 'none'} → ${after || 'none'}`]
   return [
-    ...diff(a.type, b.type, text => `type ${text}`),
+    ...diff(a.type, b.type, 'type'),
     ...(a.isRequired === b.isRequired ? [] : [b.isRequired ? 'now required' : 'no longer required']),
-    ...diff(a.defaultValue, b.defaultValue, text => `default ${text}`),
-    ...diff(a.choices.join(', '), b.choices.join(', '), text => `values ${text}`),
-    ...diff(a.constraints.join(', '), b.constraints.join(', '), text => `constraints ${text}`),
-    ...diff(a.listType, b.listType, text => `list type ${text}`),
+    ...diff(a.defaultValue, b.defaultValue, 'default'),
+    ...diff(a.choices.join(', '), b.choices.join(', '), 'values'),
+    ...diff(a.constraints.join(', '), b.constraints.join(', '), 'constraints'),
+    ...diff(a.listType, b.listType, 'list type'),
   ].join('; ')
 }

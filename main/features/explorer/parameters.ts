@@ -75,7 +75,10 @@ const listParams = [
 const watchParams = ['allowWatchBookmarks', 'sendInitialEvents', 'shardSelector', 'timeoutSeconds']
 const writeParams = ['dryRun', 'fieldManager', 'fieldValidation']
 export const deleteParams = [
-  ...['dryRun', 'gracePeriodSeconds', 'propagationPolicy', 'orphanDependents'],
+  'dryRun',
+  'gracePeriodSeconds',
+  'propagationPolicy',
+  'orphanDependents',
   'ignoreStoreReadErrorWithClusterBreakingPotential',
 ]
 

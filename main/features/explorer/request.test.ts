@@ -17,7 +17,8 @@ const document = {
   paths: {
     [deployments]: {
       get: {
-        ...{ 'x-kubernetes-action': 'list', ...gvkExtension('Deployment') },
+        'x-kubernetes-action': 'list',
+        ...gvkExtension('Deployment'),
         parameters: [
           queryParam('limit', 'integer'),
           queryParam('labelSelector'),
@@ -110,7 +111,7 @@ describe('OpenAPI operations', () => {
 
   it('lists path parameters in order, before query parameters', () => {
     expect(operation(`PATCH ${deployments}/{name}`).parameters.map(({ name }) => name)).toEqual([
-      ...['namespace', 'name', 'force', 'fieldManager'],
+      'namespace', 'name', 'force', 'fieldManager',
     ])
   })
 
@@ -151,7 +152,7 @@ describe('buildRequest', () => {
     [`GET ${podPath}/exec`, [], 'channel'],
     [`GET ${podPath}/proxy`, [], 'plan'],
     [`PUT ${podPath}/proxy/{path}`, [], 'plan'],
-  ] as const)('routes %s with %j to %s', (id, values, route) => {
+  ] as const)('assigns %s with parameters %j to the "%s" route', (id, values, route) => {
     expect(
       request(
         id,
@@ -224,10 +225,10 @@ describe('generated commands', () => {
       'apply --server-side -f body.yaml -n a --force-conflicts',
     ],
     ['application/json-patch+json', [['force', 'true']], ''],
-  ] as const)('maps a patch of type %s to a kubectl verb if possible', (contentType, overrides, expected) => {
+  ] as const)('maps a patch of type %s to a kubectl verb if possible', (contentType, query, expected) => {
     const built = request(
       `PATCH ${deployments}/{name}`,
-      [...values, ...overrides.map(([n, v]): [string, string] => [n, v])],
+      [...values, ...query.map(([name, value]): [string, string] => [name, value])],
       { contentType, body: '{}' },
     )
     expect(toKubectlCommand(built, '')).toBe(expected === '' ? '' : `kubectl ${expected}`)

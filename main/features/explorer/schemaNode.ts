@@ -21,10 +21,8 @@ export interface SchemaNode {
 }
 
 export function rootNode({ root, schemas }: KindSchema): SchemaNode {
-  return {
-    ...{ path: [], name: '', schema: fieldsOf(schemas[root]), rawSchema: {}, reference: root },
-    ...{ ancestors: [], isRequired: false },
-  }
+  const schema = fieldsOf(schemas[root])
+  return { path: [], name: '', schema, rawSchema: {}, reference: root, ancestors: [], isRequired: false }
 }
 
 /** Descends through list items and map values to the node that declares properties. */
@@ -87,11 +85,8 @@ function createNode(
     reference = next
     target = fieldsOf(kindSchema.schemas[next])
   }
-  return {
-    path: [...parent.path, name],
-    ...{ name, schema: target, rawSchema, reference, isRequired },
-    ancestors: parent.reference === '' ? parent.ancestors : [...parent.ancestors, parent.reference],
-  }
+  const ancestors = parent.reference === '' ? parent.ancestors : [...parent.ancestors, parent.reference]
+  return { path: [...parent.path, name], name, schema: target, rawSchema, reference, isRequired, ancestors }
 }
 
 /** Reads a `$ref`, or a single-element `allOf`, which OpenAPI uses to give a reference a default. */

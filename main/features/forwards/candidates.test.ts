@@ -29,7 +29,7 @@ describe('Pod selection', () => {
   it.each([
     ['accepts a ready Pod', pod(), defaults, true],
     ['skips an unready Pod', pod(unready), defaults, false],
-    ['accepts an unready Pod targeted by name', pod(unready), { ...defaults, allowUnready: true }, true],
+    ['accepts an unready Pod with allowUnready', pod(unready), { ...defaults, allowUnready: true }, true],
     [
       'skips a terminating Pod',
       pod({ metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } }),
@@ -56,11 +56,11 @@ describe('Pod selection', () => {
     resolvePort: () => 1,
   })
   it.each([
-    ['prefers the newest Pod', ['a', 1], ['b', 2], '', [], 'b'],
-    ['keeps the current Pod while it is ready', ['a', 1], ['b', 2], 'a', [], 'a'],
-    ['skips an excluded Pod', ['a', 1], ['b', 2], 'b', ['b'], 'a'],
-  ] as const)('%s', (_label, a, b, current, excluded, expected) => {
-    const candidates = [candidate(...a), candidate(...b)]
+    ['prefers the newest Pod', '', [], 'newer'],
+    ['keeps the current Pod while it is ready', 'older', [], 'older'],
+    ['skips an excluded Pod', 'newer', ['newer'], 'older'],
+    ] as const)('%s', (_label, current, excluded, expected) => {
+    const candidates = [candidate('older', 1), candidate('newer', 2)]
     expect(selectPod(candidates, current, new Set(excluded))?.uid).toBe(expected)
   })
 

@@ -26,7 +26,7 @@ it.each([
     null,
     { phase: 'waiting', reason },
   ],
-  ['failed when listing Pods is forbidden', { state: 'lost', reason }, null, { phase: 'failed', reason }],
+  ['failed when the Pod watch is lost', { state: 'lost', reason }, null, { phase: 'failed', reason }],
   ['starting before the first list', { state: 'reading' }, null, { phase: 'starting' }],
 ] as const)('a forward is %s', (_label, watchStatus, selectedPod, expected) => {
   expect(getForwardPhase(watchStatus, selectedPod, [], deployment)).toEqual(expected)
@@ -43,7 +43,7 @@ it.each([
     [],
     /has no selector, and its EndpointSlices reference no Pods/,
   ],
-])('explains why no Pod is ready', (forwardTarget, candidates, message) => {
+])('explains why no Pod is ready (case %#)', (forwardTarget, candidates, message) => {
   const { phase, reason: waitReason } = getForwardPhase(currentWatch, null, candidates, forwardTarget)
   expect(phase).toBe('waiting')
   expect(waitReason?.message).toMatch(message)

@@ -155,7 +155,7 @@ describe('while a forward starts', () => {
     ['remove', 'reads its target'],
   ] as const
 
-  it.each(cases)('%s cancels it while it %s', async (method, stage) => {
+  it.each(cases)('%s() cancels a forward while it %s', async (method, stage) => {
     const { id, ...rest } = await createStoppedForward()
     const opened = Promise.withResolvers<void>()
     if (stage === 'opens its context') contextOpened = opened.promise

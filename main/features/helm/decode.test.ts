@@ -17,15 +17,15 @@ it('decodes both storage drivers, with or without gzip and line breaks', () => {
 })
 
 it.each([
-  ['', 'data.release is missing'],
-  ['1840 bytes long', 'not valid base64'],
-  [base64('<redacted>'), 'not valid base64'],
-  [doubleBase64(gzipSync(json).subarray(0, 30)), 'not valid gzip'],
-  [doubleBase64(gzipSync(json.slice(0, -1))), 'not valid JSON'],
-  [doubleBase64('hunter2'), 'not valid JSON'],
-  [doubleBase64('null'), 'not a Helm release'],
-  [doubleBase64('{"name":"web","info":[]}'), 'not a Helm release'],
-])('reports the Secret name and the cause without quoting the content: %#', (data, cause) => {
+  ['empty data', '', 'data.release is missing'],
+  ['a size placeholder', '1840 bytes long', 'not valid base64'],
+  ['a redacted value', base64('<redacted>'), 'not valid base64'],
+  ['truncated gzip', doubleBase64(gzipSync(json).subarray(0, 30)), 'not valid gzip'],
+  ['truncated JSON', doubleBase64(gzipSync(json.slice(0, -1))), 'not valid JSON'],
+  ['plain text', doubleBase64('hunter2'), 'not valid JSON'],
+  ['JSON null', doubleBase64('null'), 'not a Helm release'],
+  ['a malformed info field', doubleBase64('{"name":"web","info":[]}'), 'not a Helm release'],
+  ])('rejects %s, naming the Secret and the cause but not the content', (_name, data, cause) => {
   expect(() => decode(data)).toThrow(new RegExp(`^Cannot read Secret web.v1: (?!.*hunter2).*${cause}`))
 })
 

@@ -24,11 +24,11 @@ const [envA, envB] = ['A', 'B'].map(name => ({ name, value: name }))
 
 it.each([
   [
-    'defaults',
+    'defaulted fields',
     pod({ ports: [{ containerPort: 80 }] }),
     pod({ ports: [{ containerPort: 80, protocol: 'TCP' }] }),
   ],
-  ['quantities', pod(cpu(0.5)), pod(cpu('500m'))],
+  ['equivalent quantities', pod(cpu(0.5)), pod(cpu('500m'))],
   ['empty values', pod({ args: [], tty: false }, { nodeSelector: {}, affinity: null }), pod({})],
   ['a defaulted empty string', pod({ imagePullPolicy: '' }), pod({ imagePullPolicy: 'Always' })],
   ['list order', pod({ env: [envA, envB] }), pod({ env: [envB, envA] })],
@@ -77,7 +77,7 @@ it.each([
   expect(drift.state === 'drifted' && drift.rows.some(({ kind }) => kind !== 'same')).toBe(true)
 })
 
-it('shows which Secret key drifted without its value', () => {
+it('shows which Secret key drifted, and hides its value unless revealed', () => {
   const manifest = secret({ data: { a: 'b25l', b: 'c2FtZQ==' } })
   const live = secret({ data: { a: 'dHdv', b: 'c2FtZQ==' } })
   const text = JSON.stringify(detectDrift(manifest, live, false))

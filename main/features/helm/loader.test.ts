@@ -14,17 +14,17 @@ function setUp() {
     },
   }
   const loader = new Loader<string>(clock, () => undefined)
-  return { loader, timers, stop: () => loader.close() }
+  return { loader, timers }
 }
 
-it('runs four loads at a time, and none after the view closes', async () => {
-  const { loader, stop } = setUp()
+it('runs four loads at a time, and starts none after close', async () => {
+  const { loader } = setUp()
   const resolvers: ((value: string) => void)[] = []
   for (const key of 'abcdefgh') loader.read(key, '1', () => new Promise(resolve => resolvers.push(resolve)))
   expect(resolvers).toHaveLength(4)
   resolvers[0]?.('a')
   await expect.poll(() => resolvers).toHaveLength(5)
-  stop()
+  loader.close()
   resolvers[1]?.('b')
   await new Promise(setImmediate)
   expect(resolvers).toHaveLength(5)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { maskManifest, parseManifestObjects } from './manifest.ts'
 
-it('hides a Secret that merges into the next object because a separator is missing', () => {
+it('masks a Secret that merges into the next object because a separator is missing', () => {
   const secret = 'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {password: hunter2}\n'
   const manifest = `---\n${secret}apiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\n`
   expect(maskManifest(manifest)).not.toContain('hunter2')
@@ -15,7 +15,7 @@ it.each([
   expect(() => parseManifestObjects(manifest)).toThrow(`its manifest exceeds the limit of ${limit}.`)
 })
 
-it('counts the aliases of all documents together', () => {
+it('applies the alias expansion limit across all documents', () => {
   const document = `---\nkind: A\na: &a ${'x'.repeat(10_000)}\nb: [${'*a,'.repeat(900)}]\n`
   expect(parseManifestObjects(document).invalidDocuments).toBe(1)
   expect(() => parseManifestObjects(document + document)).toThrow(

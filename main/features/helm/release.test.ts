@@ -32,7 +32,7 @@ it.each([
   'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata: {a: s3cret',
   'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringdata: {a: s3cret}',
   'apiVersion: v1\nkind: Secret\nmetadata: {name: a, annotations: {kubectl.kubernetes.io/last-applied-configuration: s3cret}}',
-])('hides Secret data in manifests, hooks and diffs until revealed: %s', text => {
+])('hides Secret data in manifests, hooks and diffs until revealed: %j', text => {
   const release = createRelease(configMap('a') + document(text) + configMap('b'), {
     hooks: [{ path: 'hook.yaml', manifest: text }],
     info: { notes: 's3cret' },
@@ -96,7 +96,7 @@ it('compares hooks that have a generated name', () => {
 const maskedValues = (config: object, manifest = ''): string =>
   getReleaseContent(createRelease(manifest, { config }), false).values
 
-it('shows booleans and numbers, and hides text', () => {
+it('shows booleans and numbers, and hides strings', () => {
   const config = { create: true, replicas: 1, tag: 'v1', keycloak: { ports: [{ name: 'http', port: 80 }] } }
   const values = maskedValues(config, document(secret('"retries=1 tls=true"')))
   for (const line of ['create: true', 'replicas: 1', 'tag: (hidden)', 'name: (hidden)', 'port: 80'])
@@ -117,7 +117,7 @@ it.each<[object, string?]>([
   [{ id: 7654321 }, `{apiVersion: v1, kind: Secret, metadata: {name: a}, data: {a: ${btoa('7654321')}}}`],
   [{ id: 7654321 }, `{apiVersion: x/v1, kind: Template, metadata: {name: a}, spec: ${secret('7654321')}}`],
   [{ id: 7654321 }, 'kind: Secret\ndata: {a: 7654321'],
-])('hides the secret number in %j (manifest: %s)', (config, manifest = '') => {
+])('hides a numeric secret in the values %j (case %#)', (config, manifest = '') => {
   const baseline = createRelease('', { config: { ...config, other: 1 } })
   for (const release of [
     createRelease(manifest, { config }),
@@ -132,7 +132,7 @@ it.each<[object, string?]>([
   }
 })
 
-it('shows changed numbers in a diff, and marks changed text in lists', () => {
+it('shows changed numbers in a diff, and marks changed strings in lists', () => {
   const withValues = (replicas: number, value: string) =>
     createRelease('', {
       config: {

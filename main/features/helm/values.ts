@@ -26,8 +26,8 @@ export function createValueMask(secretValues: readonly string[]): Mask {
   const mask: Mask = (value, previous) => {
     if (isMapping(value)) {
       const isSecret = ['name', 'key', 'kind'].some(field => isSecretName(textAt(value, field)))
-      return mapFields(value, (field, key) =>
-        (isSecret || isSecretName(key) ? maskValues : mask)(field, at(previous, key)),
+      return mapFields(value, (child, key) =>
+        (isSecret || isSecretName(key) ? maskValues : mask)(child, at(previous, key)),
       )
     }
     // A list with any string is masked as a whole: it can be a command line such as [--pin, 1234].

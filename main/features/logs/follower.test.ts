@@ -265,7 +265,7 @@ describe('when a container exits', () => {
     expect(marks).toEqual(['Container app exited with code 137 (OOMKilled) and restarted.'])
   })
 
-  it('reports runs that were missed entirely', async () => {
+  it('reports container instances that were missed entirely', async () => {
     log.write('run 0')
     const activeFollower = follow()
     await waitForLines('run 0')

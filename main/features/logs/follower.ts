@@ -93,7 +93,7 @@ export class Follower {
 
   /** Updates the container's state. `container` is null if the Pod was deleted. */
   update(record: ContainerRecord | null, uid: string): void {
-    if (record !== null && uid !== this.#uid) this.#uid = uid
+    if (record !== null) this.#uid = uid
     this.#record = record
     this.#wake()
   }

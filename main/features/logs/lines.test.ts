@@ -99,7 +99,7 @@ describe('LineStore', () => {
   const addLine = (store: LineStore, text: string, source = 0): void =>
     store.addLine(source, Buffer.from(text), 0)
 
-  it('stores lines and markers in one sequence', () => {
+  it('numbers log lines and status marks in one sequence', () => {
     const store = new LineStore()
     store.addLine(3, Buffer.from('2026-01-02T03:04:05Z [error] a'), 21)
     store.addMark({ source: null, text: 'a gap', tone: 'warning' })
@@ -205,9 +205,9 @@ describe('SeenLines', () => {
 
   it('drops lines older than the first line', () => {
     const { seen, add } = setUp()
-    add('2026-01-02T03:04:05.7Z tail')
+    add('2026-01-02T03:04:05.7Z first')
     seen.resume()
-    expect([add('2026-01-02T03:04:05.2Z before'), add('2026-01-02T03:04:05.7Z tail')]).toEqual([
+    expect([add('2026-01-02T03:04:05.2Z before'), add('2026-01-02T03:04:05.7Z first')]).toEqual([
       'repeat',
       'repeat',
     ])

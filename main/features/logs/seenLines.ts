@@ -80,7 +80,8 @@ export class SeenLines {
     }
     const isGap = !this.#hasOverlap
     this.#hasOverlap = true
-    if (time.prefixLength > 0) {
+    const hasTimestamp = time.prefixLength > 0
+    if (hasTimestamp) {
       this.#firstTime ??= time
       this.#hasRunLines = true
       this.#storeHash(hash, time.second)

@@ -51,7 +51,7 @@ it.each([
   [1024, 1024],
   [100_000, 11],
   [1024 * 1024, 1],
-])('pauses an input of %d-byte lines at 1 MB or 2,000 lines', async (length, capacity) => {
+])('pauses an input of %d-byte lines at line %d (limits: 1 MiB or 2,000 lines)', async (length, capacity) => {
   const emit = vi.fn()
   const merge = new TailMerge(systemClock, new Slicer(), emit)
   const [fullInput, idleInput] = [merge.add(0), merge.add(1)]

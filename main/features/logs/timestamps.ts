@@ -33,8 +33,8 @@ export class TimestampParser {
 
   #cacheHour(key: number, bytes: Uint8Array): void {
     this.#hourKey = key
-    const day = [parseDigits(bytes, 0, 4), parseDigits(bytes, 5, 2) - 1, parseDigits(bytes, 8, 2)] as const
-    this.#hourStart = Date.UTC(day[0], day[1], day[2], parseDigits(bytes, 11, 2)) / 1000
+    const date = [parseDigits(bytes, 0, 4), parseDigits(bytes, 5, 2) - 1, parseDigits(bytes, 8, 2)] as const
+    this.#hourStart = Date.UTC(...date, parseDigits(bytes, 11, 2)) / 1000
   }
 
   /** Parses the fraction (0x2e is `.`), the zone (0x5a `Z`, 0x2b `+`, 0x2d `-`) and the trailing space. */

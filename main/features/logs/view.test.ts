@@ -248,7 +248,7 @@ describe('long lines', () => {
     expect(view.render().entries.every(entry => entry.type === 'line' && entry.isHit)).toBe(true)
   })
 
-  it('are all parsed while a search is active', async () => {
+  it('render within the time budget while a search is active', async () => {
     const measure = async (length: number): Promise<number> => {
       const { view, addLine } = setUp()
       const request = { text: '(x+)+y', isPattern: true, isCaseSensitive: true }

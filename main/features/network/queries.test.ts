@@ -24,7 +24,7 @@ function createHandler(documents: readonly string[], unreadable: readonly string
 const service = (app: string) =>
   `{apiVersion: v1, kind: Service, metadata: {name: proxy, namespace: shop}, spec: {selector: {app: ${app}}, ports: [{port: 80}]}}`
 const workload = (kind: string, namespace: string, template: string) =>
-  `{apiVersion: apps/v1, kind: ${kind}, metadata: {name: set, namespace: ${namespace}}, spec: {replicas: 2, template: ${template}}}`
+  `{apiVersion: apps/v1, kind: ${kind}, metadata: {name: sync, namespace: ${namespace}}, spec: {replicas: 2, template: ${template}}}`
 const daemonSet = workload('DaemonSet', 'ops', '{spec: {hostNetwork: true}}')
 const variants: Record<string, readonly string[]> = {
   otherNode: [readCase('node').replaceAll('1.10', '1.11')],
@@ -36,7 +36,7 @@ const variants: Record<string, readonly string[]> = {
     workload('StatefulSet', 'shop', '{}'),
     readCase('job').replace(
       'batch.kubernetes.io/job-name: import',
-      'statefulset.kubernetes.io/pod-name: set-1',
+      'statefulset.kubernetes.io/pod-name: sync-1',
     ),
   ],
 }
@@ -47,12 +47,12 @@ it.each([
   ['node', '192.168.1.11', 'db', '5432', 'denied'],
   ['node', 'db', 'db', '5432', 'allowed'],
   ['otherNode', 'agent', 'db', '5432', 'denied'],
-  ['daemonSet', 'set', 'db', '5432', 'partial'],
-  ['replicas', 'set', 'set', '5432', 'partial'],
+  ['daemonSet', 'sync', 'db', '5432', 'partial'],
+  ['replicas', 'sync', 'sync', '5432', 'partial'],
   ['service', 'client', 'proxy', '81', 'does not expose that port'],
   ['service', 'db', 'proxy', '80', 'denied'],
   ['job', 'import', '203.0.113.7', '443', 'denied'],
-  ['statefulSet', 'set', '203.0.113.7', '443', 'partial'],
+  ['statefulSet', 'sync', '203.0.113.7', '443', 'partial'],
   ['finished', 'report', 'db', '5432', 'denied'],
   ['finishedBackend', 'client', 'proxy', '80', 'selects no Pods'],
   ['headless', 'client', 'shop/Service/db', '', 'allowed'],
@@ -65,7 +65,7 @@ it.each([
   expect(typeof check === 'string' ? check : check?.verdict).toContain(expected)
 })
 
-it('shows a host network DaemonSet as partly allowed in both matrices', () => {
+it('shows a host network DaemonSet as partly allowed in the namespace and workload matrices', () => {
   const { matrix, cell } = createHandler([daemonSet])({ matrix: true, cell: { from: 'ops', to: 'shop' } })
   expect(matrix?.cells[0]?.[1]).toEqual({ all: 1, some: 1, none: 0, unknown: 0 })
   expect(cell?.cells[0]?.map(index => cell.outcomes[index]?.reach)).toEqual(['all', 'some'])
@@ -73,7 +73,7 @@ it('shows a host network DaemonSet as partly allowed in both matrices', () => {
 
 it('reports unknown if a policy kind cannot be read', () => {
   const statefulSet = workload('StatefulSet', 'data', '{}')
-  const query = { matrix: true, cell: { from: 'shop', to: 'data' }, peersOf: 'set' }
+  const query = { matrix: true, cell: { from: 'shop', to: 'data' }, peersOf: 'sync' }
   expect(
     createHandler([statefulSet, readFixture('reliability/admin-policy')])(query).matrix?.cells[1]?.[0]?.none,
   ).toBe(2)
@@ -84,11 +84,11 @@ it('reports unknown if a policy kind cannot be read', () => {
 })
 
 it.each([
-  ['{podSelector: {}}', true],
-  ['{namespaceSelector: {matchLabels: {team: nonexistent}}}', true],
-  ['{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}', false],
-  ['{ipBlock: {cidr: 172.16.0.0/28}}', false],
-])('reports whether allowing only %s may block a webhook (%s)', (peer, canBlock) => {
+  ['warns', '{podSelector: {}}', true],
+  ['warns', '{namespaceSelector: {matchLabels: {team: nonexistent}}}', true],
+  ['does not warn', '{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}}', false],
+  ['does not warn', '{ipBlock: {cidr: 172.16.0.0/28}}', false],
+])('%s that a policy allowing only %s may block a webhook', (_, peer, canBlock) => {
   const konnectivityAgent =
     '{apiVersion: v1, kind: Pod, metadata: {name: konnectivity-agent, namespace: kube-system}}'
   const policy = readFixture('incidents/network/policy').replace('{podSelector: {}}', peer)
@@ -98,7 +98,7 @@ it.each([
   expect(problems.map(({ check }) => check)).toEqual(canBlock ? ['podsOnly'] : [])
 })
 
-it('recognizes network policies of any API group by their kind', () => {
+it('recognizes unsupported third-party network policies by their kind', () => {
   const policies = [
     'NetworkPolicy',
     'FQDNNetworkPolicy',

@@ -59,16 +59,16 @@ export function openNetworkStream<Result>(
     run()
     return current.notes
   })
-  let sources: readonly SourceNote[] = []
+  let statuses: readonly SourceNote[] = []
   return {
     take() {
       if (isClosed) return undefined
       run()
       const notes = stream.take()
       if (notes === undefined && !hasNewResult) return undefined
-      sources = notes ?? sources
+      statuses = notes ?? statuses
       hasNewResult = false
-      return { sources, result: worker.last?.job.query === query ? worker.last.result : null }
+      return { sources: statuses, result: worker.last?.job.query === query ? worker.last.result : null }
     },
     update(next) {
       query = next

@@ -115,11 +115,11 @@ function checkChange(target: Target, changes: Changes): void {
   const absent = Object.keys(changes).filter(key => changes[key] === null && !values.has(key))
   if (absent.length > 0) throw operationError('NoKey', `${name} has no key ${absent.join(', ')}.`)
   for (const [key, bytes] of Object.entries(changes)) values.set(key, bytes ?? new Uint8Array())
-  const bytes = [...values.values()].reduce((sum, value) => sum + value.byteLength, 0)
-  if (bytes > maxDataBytes)
+  const totalBytes = [...values.values()].reduce((sum, value) => sum + value.byteLength, 0)
+  if (totalBytes > maxDataBytes)
     throw operationError(
       'TooLong',
-      `The data in ${name} would be ${bytes} bytes. The limit is ${maxDataBytes}.`,
+      `The data in ${name} would be ${totalBytes} bytes. The limit is ${maxDataBytes}.`,
     )
 }
 

@@ -26,7 +26,7 @@ export const planMetadata: Planner<'labels' | 'annotations'> = async (ctx, targe
   const names = Object.keys(changes)
   if (names.length === 0) throw operationError('NothingToDo', `Specify the ${type} to set or remove.`)
   validateMetadataChanges(type, changes)
-  const summary = names.map(name => formatChange(name, changes[name] ?? null)).join(', ')
+  const summary = names.map(key => formatChange(key, changes[key] ?? null)).join(', ')
   const plan = planForTargets(ctx, targets, type === 'labels' ? 'label' : 'annotate', (target, name) => {
     const current = textsAt(target.object, 'metadata', type) ?? {}
     if (names.every(key => (Object.hasOwn(current, key) ? current[key] : null) === changes[key]))

@@ -93,6 +93,8 @@ export function applyTaintChanges(
 
 const valueField = ({ value }: Taint) => (value === '' ? {} : { value })
 
+const maxCheckedNodes = 50
+
 /** Describes the Pods that NoExecute taints will evict. These evictions ignore PDBs. */
 async function describeTaintEvictions(
   ctx: OperationContext,
@@ -101,10 +103,10 @@ async function describeTaintEvictions(
 ): Promise<readonly Consequence[]> {
   const taints = newTaints.filter(({ effect }) => effect === 'NoExecute')
   if (taints.length === 0) return []
-  const pods = await listNodePods(ctx, nodes.slice(0, 50))
+  const pods = await listNodePods(ctx, nodes.slice(0, maxCheckedNodes))
   const evicted = pods.found.filter(({ object }) => !taints.every(taint => tolerates(object, taint)))
   const summary = taints.map(formatTaint).join(', ')
-  const isIncomplete = !pods.isComplete || nodes.length > 50
+  const isIncomplete = !pods.isComplete || nodes.length > maxCheckedNodes
   const caveat = isIncomplete ? ' Some Pods could not be checked.' : ''
   const text =
     evicted.length === 0

@@ -43,8 +43,8 @@ describe('replaceIfUnchanged', () => {
       ],
     ],
     ['skips removing a missing field', ['spec', 'b'], undefined, []],
-  ] as const)('%s', (_name, path, after, steps) => {
-    expect(replaceIfUnchanged(object, path, after)).toEqual(steps)
+  ] as const)('%s', (_name, path, newValue, expected) => {
+    expect(replaceIfUnchanged(object, path, newValue)).toEqual(expected)
   })
 })
 
@@ -105,8 +105,8 @@ describe('taints', () => {
       [{ key: 'a', effect: 'NoExecute' }],
       [existing[0], existing[2]],
     ],
-  ] as const)('%s', (_rule, set, remove, after) => {
-    expect(applyTaintChanges(existing, { set: [...set], remove: [...remove] })).toEqual(after)
+  ] as const)('%s', (_rule, set, remove, expected) => {
+    expect(applyTaintChanges(existing, { set: [...set], remove: [...remove] })).toEqual(expected)
   })
 
   const taint = { key: 'k', value: 'v', effect: 'NoExecute' } as const
@@ -119,7 +119,7 @@ describe('taints', () => {
     [{ key: 'other', operator: 'Exists' }, false],
     [{ value: 'v' }, false],
     [{ key: 'k', operator: 'Exists', tolerationSeconds: 300 }, false],
-  ])('%j tolerates the taint indefinitely: %s', (toleration, expected) => {
+  ])('checks whether %j tolerates the taint indefinitely (expected: %s)', (toleration, expected) => {
     expect(tolerates({ spec: { tolerations: [toleration] } }, taint)).toBe(expected)
   })
 })
@@ -143,7 +143,7 @@ describe('key and value validation', () => {
   })
 })
 
-describe('keys', () => {
+describe('ConfigMap and Secret keys', () => {
   const bytes = Uint8Array.from([0xfe, 0xff, 0x00])
   const configMap = targetFixture('ConfigMap', {
     data: { text: '\ufeffa\r\n' },
@@ -232,7 +232,7 @@ it.each([
     { updateStrategy: { rollingUpdate: { partition: 2 } } },
     /below spec.updateStrategy.rollingUpdate.partition/,
   ],
-])('reports one consequence for a template change with %j', (spec, text) => {
+])('describes how a template change affects the Pods of a workload with spec %j', (spec, text) => {
   expect(restartConsequences([targetFixture('Deployment', { spec })])).toMatchObject([
     { text: expect.stringMatching(text) },
   ])
@@ -243,7 +243,7 @@ it.each([
   ['Delete', 4, []],
   ['Retain', 0, []],
 ])(
-  'warns about data loss only if PVCs are deleted: whenScaled %s, from 3 to %i',
+  'warns about data loss only if PVCs are deleted (whenScaled=%s, scaling from 3 to %i replicas)',
   (whenScaled, replicas, severities) => {
     const spec = {
       replicas: 3,

@@ -19,15 +19,15 @@ it('lists every group, the user and the alternative names', () => {
   ])
 })
 
-it('shows no identity for a request truncated at any byte', () => {
+it('returns no identity for a request truncated at any byte', () => {
   for (let length = 0; length < der.length; length++)
     expect(parseIdentity(pem(der.toString('base64', 0, length))), `${length} bytes`).toEqual([])
 })
 
-it('shows no identity for several PEM blocks', () => {
+it('returns no identity for several PEM blocks', () => {
   expect(parseIdentity(pem(der.toString('base64')).repeat(2))).toEqual([])
 })
 
-it.each(['MA==', 'MP8A', 'MIT/////MIA='])('shows no identity for the invalid DER %j', body => {
+it.each(['MA==', 'MP8A', 'MIT/////MIA='])('returns no identity for the invalid DER %j', body => {
   expect(parseIdentity(pem(body))).toEqual([])
 })

@@ -32,8 +32,8 @@ export function watchControlPlane(
   notify: () => void,
 ): StreamSource<unknown, ControlPlane> {
   const view = new LiveView({ api, watches, clock, notify, debounceMs, isLazy: true })
-  const services = view.watchKind(apiServices)
-  const conversions = view.register(new CrdSummaryWatch(view))
+  const apiServiceWatch = view.watchKind(apiServices)
+  const crdWatch = view.register(new CrdSummaryWatch(view))
   const health = view.register(new ServerHealth(api, clock, view.onChange))
   return view.start(() => ({
     takenAt: takenAt(api.context),
@@ -41,8 +41,8 @@ export function watchControlPlane(
     // A snapshot has no API server to check.
     health: takenAt(api.context) === null ? health.reports : [],
     certificates: summarizeCertificates({
-      services,
-      conversions,
+      services: apiServiceWatch,
+      conversions: crdWatch,
       decode,
       observed: getCertificates(api.context),
     }),

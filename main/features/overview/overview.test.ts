@@ -234,7 +234,7 @@ test('counts Deployments by health and lists those scaled to zero separately', (
   ])
 })
 
-test('sends at most two values a second after the first two seconds', () => {
+test('sends at most two updates per second after the first two seconds', () => {
   const { clock, watches, view, notifyCount } = setup()
   watches.emitRows('pods', podColumns, [['a', '1/1', 'Running']])
   clock.advance(2000)
@@ -371,7 +371,7 @@ test('tolerates malformed objects', () => {
   expect(overview.workloads[0]?.total).toBe(3)
 })
 
-test('sends objects that arrive just after the first value without the full debounce', () => {
+test('uses a shorter debounce right after the view opens', () => {
   const { clock, watches, notifyCount } = setup()
   clock.advance(100)
   const initialCount = notifyCount()

@@ -60,5 +60,5 @@ export function createMatcher(
 function matchName(name: string, keyword: string): number {
   const position = name.indexOf(keyword)
   if (position < 0) return noMatch
-  return position > 0 ? 2 : name.length > keyword.length ? 1 : 0
+  return matchTypes.indexOf(position > 0 ? 'substring' : name.length > keyword.length ? 'prefix' : 'exact')
 }

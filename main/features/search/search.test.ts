@@ -12,8 +12,8 @@ import { idleReleaseMs } from './indexCache.ts'
 import { decodeMetadataList } from './protobuf.ts'
 
 const createResource = (kind: string, group = '', shortNames: string[] = []): ResourceInfo => ({
-  ...{ group, version: 'v1', resource: `${kind.toLowerCase()}s`, kind, singular: '', shortNames },
-  ...{ categories: [], namespaced: true, verbs: ['list'], preferred: true, subresources: [] },
+  group, version: 'v1', resource: `${kind.toLowerCase()}s`, kind, singular: '', shortNames,
+  categories: [], namespaced: true, verbs: ['list'], preferred: true, subresources: [],
 })
 const object = (name: string, labels = {}, namespace = 'shop') => ({ metadata: { name, namespace, labels } })
 const builtInResources = [
@@ -92,11 +92,11 @@ describe('matching', () => {
     ['deploy !app', ['Deployment web-admin']],
     ['app!=web lab', ['Pod my-web']],
     ['site', ['Helm release site', 'Secret sh.helm.release.v1.site.v1', 'Secret sh.helm.release.v1.site.v2']],
-  ])('finds %s', async (text, expected) => {
+  ])('returns the ranked matches for %j', async (text, expected) => {
     expect(hitNames(await setup(shopLists).open(text).waitForPending(0))).toEqual(expected)
   })
 
-  it.each(['app in (a', '=web', 'a=b=c', 'a b c d e f g h i'])('rejects %s', text => {
+  it.each(['app in (a', '=web', 'a=b=c', 'a b c d e f g h i'])('rejects the query %j', text => {
     expect(parseQuery(text).error).not.toBe('')
   })
 
@@ -165,7 +165,7 @@ describe('the index', () => {
     ['nothing happens', 1],
     ['the idle timeout expires', 0],
     ['the context closes', 0],
-  ])('when %s between searches, the second starts with %i cached objects', async (event, cachedCount) => {
+  ])('when %s between searches, the cached object count is %i', async (event, cachedCount) => {
     const lists: Record<string, List> = { pods: [object('web')] }
     const { open, state, idleTimers } = setup(lists)
     const first = open('web')

@@ -29,7 +29,7 @@ function drain(reader: StreamSource<unknown, TerminalOutput>): {
 }
 
 it.each([1, 1000, 65_535, 65_536, 65_537, 200_000, 262_143, 262_144, 262_145, 700_000])(
-  'keeps the most recent of %d bytes at their original offsets',
+  'keeps the newest bytes at their original offsets after writing %d bytes',
   async total => {
     const output = createRing()
     for (let offset = 0; offset < total; offset += 10_007)
@@ -63,7 +63,7 @@ it('starts at the requested offset, clamped to the end', async () => {
   expect(pastEnd.take()).toMatchObject({ from: 1000, skipped: 0 })
 })
 
-it('waits for an active reader, so that it loses nothing', async () => {
+it('blocks the writer until an active reader catches up', async () => {
   const output = createRing()
   const reader = output.read(0, () => undefined)
   await output.push(testBytes(0, capacity))

@@ -27,7 +27,7 @@ describe('resolveContainer', () => {
     ['the annotated default container', { annotations: annotation }, '', 'b'],
     [
       'the first container if the annotated one is missing',
-      { annotations: { ...annotation, 'kubectl.kubernetes.io/default-container': 'z' } },
+      { annotations: { 'kubectl.kubernetes.io/default-container': 'z' } },
       '',
       'a',
     ],
@@ -128,6 +128,7 @@ describe('exitCodeOf', () => {
     ],
     ['returns null without a state', {}, null],
   ])('%s', (_label, status, code) => {
-    expect(exitCodeOf(podWithStatus(status), 'a', 2)).toBe(code)
+    const initialRestartCount = 2
+    expect(exitCodeOf(podWithStatus(status), 'a', initialRestartCount)).toBe(code)
   })
 })

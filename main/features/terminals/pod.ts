@@ -21,7 +21,7 @@ const containerStatus = z.object({
   lastState: state,
   restartCount: z.number().catch(0),
 })
-const containers = z.array(container).catch([])
+const containerListSchema = z.array(container).catch([])
 const statuses = z.array(containerStatus).catch([])
 const podSchema = z.object({
   metadata: z.object({ name: text, namespace: text, uid: text, annotations: labels }),
@@ -29,9 +29,9 @@ const podSchema = z.object({
     nodeName: text,
     nodeSelector: labels,
     os: z.object({ name: text }).catch({ name: '' }),
-    containers,
-    initContainers: containers,
-    ephemeralContainers: containers,
+    containers: containerListSchema,
+    initContainers: containerListSchema,
+    ephemeralContainers: containerListSchema,
   }),
   status: z
     .object({

@@ -11,11 +11,11 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 // With a TTY, the launcher script first prints a marker: an escape sequence that names the chosen shell.
 describe.skipIf(process.platform === 'win32')('shell launcher', () => {
   it.each([
-    { installed: ['bash', 'ash'], best: 'bash' },
-    { installed: ['bash'], best: 'bash' },
-    { installed: ['ash'], best: 'ash' },
-    { installed: [], best: 'sh' },
-  ])('picks $best when sh and $installed are installed', ({ installed, best }) => {
+    { installed: ['bash', 'ash'], expected: 'bash' },
+    { installed: ['bash'], expected: 'bash' },
+    { installed: ['ash'], expected: 'ash' },
+    { installed: [], expected: 'sh' },
+  ])('picks $expected when the shells besides sh are $installed', ({ installed, expected }) => {
     const path = mkdtempSync(join(folder, 'path-'))
     // The fake shells print their names. The real sh runs the launcher.
     for (const name of installed)
@@ -24,8 +24,8 @@ describe.skipIf(process.platform === 'win32')('shell launcher', () => {
     const [, ...args] = getShellCommands(false, true)[0] ?? []
     const { stdout } = spawnSync('/bin/sh', args, { env: { PATH: path }, input: 'echo ran sh $TERM\n' })
     const { shell, rest } = parseShellMarker(stdout)
-    expect(shell).toBe(best)
-    expect(Buffer.from(rest).toString().trim()).toBe(best === 'sh' ? 'ran sh xterm-256color' : `ran ${best}`)
+    expect(shell).toBe(expected)
+    expect(Buffer.from(rest).toString().trim()).toBe(expected === 'sh' ? 'ran sh xterm-256color' : `ran ${expected}`)
   })
 
   it('prints no marker without a TTY', () => {

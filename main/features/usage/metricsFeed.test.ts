@@ -126,7 +126,7 @@ test('refreshes cached sort values when a poll completes', async () => {
   expect(watch?.values()).toEqual(new Map([['shop/web', 10]]))
 })
 
-test('keeps the last values and their time when the server fails', async () => {
+test('keeps the last sample and its timestamp when the server fails', async () => {
   const subscription = subscribe()
   await clock.advance(100)
   const { sampledAt } = subscription.state()

@@ -10,6 +10,7 @@ import { type NodeResources, nodeResourceStores, type PodResources, podResourceS
 const maxPoints = 24
 /** Batches row requests while the user scrolls. */
 const debounceMs = 40
+const resendDelayMs = 500
 
 export interface UsageStreamOptions extends LiveViewOptions {
   readonly feed: MetricsFeed
@@ -105,7 +106,7 @@ export class RowUsageStream implements StreamSource<UpdateOf<Contract['usage.row
   /** Resends rows, because their requests and limits can arrive after their metrics. */
   #handleResourcesChange(): void {
     if (this.#timer !== null || this.#needsFullUpdate) return
-    this.#timer = this.#options.clock.after(500, () => {
+    this.#timer = this.#options.clock.after(resendDelayMs, () => {
       this.#timer = null
       this.#needsFullUpdate = true
       this.#options.notify()
@@ -168,6 +169,5 @@ function downsample(metrics: MetricsHistory, feed: MetricsFeed): Record<'cpu' | 
 }
 
 function maxNullable(a: number | null, b: number | null): number | null {
-  if (a === null) return b
-  return b === null ? a : Math.max(a, b)
+  return a === null || b === null ? (a ?? b) : Math.max(a, b)
 }

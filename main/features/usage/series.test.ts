@@ -25,7 +25,7 @@ test('drops old values after a long gap', () => {
   expect(series.cpuAt(4999)).toBeNull()
 })
 
-test('returns the last hour of ticks with stable numbers', () => {
+test('returns the last hour of ticks without renumbering them', () => {
   const timeline = new Timeline()
   for (let index = 0; index < 600; index++) timeline.add(1_000_000 + index * 30_000)
   const { from, times } = timeline.recent()

@@ -49,7 +49,7 @@ it('ignores work that has ended', () => {
   ).toEqual([])
 })
 
-it('counts the items that do not fit', () => {
+it('limits the list to 8 lines, ending with the number of omitted items', () => {
   const lines = describeWork({ terminals: inPhases(terminal, ...Array<string>(20).fill('open')) })
   expect([lines.length, lines.at(-1)]).toEqual([8, '13 more'])
 })

@@ -90,7 +90,7 @@ it.each([
   ['keeps a new window within the work area', laptop, { x: 32, y: 32, width: 1888, height: 1008 }],
   ['keeps a new window on the same display', leftDisplay, { x: -2528, y: -168, width: 2528, height: 1368 }],
   [
-    'stops at the corner',
+    'does not offset a minimum-size window in the bottom right corner',
     { x: 1280, y: 560, width: 640, height: 480 },
     { x: 1280, y: 560, width: 640, height: 480 },
   ],

@@ -6,7 +6,7 @@ it.each([
   ['https://bank.test@other.test/', 'https://bank.test@other.test/', 'other.test'],
   ['https://\u0430pple.test/', 'https://xn--pple-43d.test/', 'xn--pple-43d.test'],
   ['https://example.test/a\u202eb "c"\n', 'https://example.test/a%E2%80%AEb%20%22c%22', 'example.test'],
-])('shows the real host and URL of %j', (text, href, host) => {
+])('returns the normalized URL and actual host of %j', (text, href, host) => {
   expect(parseExternalLink(text)).toMatchObject({ href, host })
 })
 

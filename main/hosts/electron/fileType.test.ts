@@ -35,7 +35,7 @@ describe('detects a kubeconfig', () => {
   ])('%s', (_name, text) => expect(detectFileType(bytes(text))).toBe('kubeconfig'))
 })
 
-describe('treats other files as objects', () => {
+describe('classifies any other file as Kubernetes objects', () => {
   it.each([
     ['an object', 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n'],
     ['a List', 'apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: Config\nkind: List\n'],

@@ -13,7 +13,7 @@ it.each([
   expect(isAppUrl(url)).toBe(expected)
 })
 
-describe('blocks external resources', () => {
+describe('resource loading', () => {
   it.each([
     ['app://gatehouse/assets/index.js', true],
     ['data:image/png;base64,AAAA', true],

@@ -32,7 +32,7 @@ it('caps the queue and assigns unique IDs', () => {
   expect(new Set(queue.pending.get().map(({ id }) => id)).size).toBe(queue.pending.get().length)
 })
 
-it('dropCommands keeps pending links', () => {
+it('drops pending commands but keeps pending links', () => {
   const queue = new RequestQueue()
   queue.add({ type: 'command', command: 'palette' })
   queue.add(link('#/c/a'))

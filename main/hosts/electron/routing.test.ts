@@ -10,7 +10,7 @@ it.each([
   ['#/c/%2Fhome%2Fada%2Fconfig%23dev', dev],
   ['#/c/staging', home],
   ['#/settings', home],
-])('routes the link %s', (route, window) => {
+])('opens %s in the window of its context, or else in the front window', (route, window) => {
   expect(findTargetWindow({ type: 'link', route }, [home, prod, dev])).toBe(window)
 })
 

@@ -23,7 +23,7 @@ it.each([
   ['[]', [0]],
   ['{}', [0]],
   ['[1', [0]],
-])('restores the windows %s as %j', (text, indexes) => {
+])('parses the file content %s as window indexes %j', (text, indexes) => {
   writeFileSync(join(folder, 'open-windows.json'), text)
   expect(store.readOpenWindows()).toEqual(indexes)
 })

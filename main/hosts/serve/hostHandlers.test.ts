@@ -27,7 +27,7 @@ it('rejects the native file picker with an explanation', async () => {
   })
 })
 
-it('wakes the engine when the browser comes back online', async () => {
+it('triggers a wake-up event when the browser comes back online', async () => {
   let wakeCount = 0
   const handlers = createBrowserHostHandlers({
     trigger: () => {

@@ -176,7 +176,7 @@ describe('WebSocket', () => {
     ['a non-string token', { token: ['x'] }],
     ['a session key of __proto__', { session: '__proto__' }],
     ['a protocol message before authentication', { type: 'cancel', id: 1 }],
-  ])('closes for %s', async (_name, message) => {
+  ])('closes with code 4401 on %s', async (_name, message) => {
     expect(await dial(host, message)).toBe('closed 4401')
   })
 
@@ -240,14 +240,14 @@ describe('socket resets', () => {
     ['an upgrade with a bad version', () => upgrade(`http://127.0.0.1:${host.port}`, 99)],
     ['an accepted upgrade', () => upgrade(`http://127.0.0.1:${host.port}`, 13)],
     ['a plain request', () => `GET / HTTP/1.1\r\nHost: 127.0.0.1:${host.port}\r\n\r\n`],
-  ])('survives a reset during %s', async (_name, text) => {
+  ])('survives a reset during %s', async (_name, buildRequest) => {
     const uncaught: unknown[] = []
     const onUncaught = (error: unknown): unknown => uncaught.push(error)
     process.on('uncaughtException', onUncaught)
     for (let attempt = 0; attempt < 300; attempt++) {
       await new Promise<void>(resolve => {
         const socket = connect(host.port, '127.0.0.1', () => {
-          socket.write(text(), () => setTimeout(() => socket.resetAndDestroy(), attempt % 3))
+          socket.write(buildRequest(), () => setTimeout(() => socket.resetAndDestroy(), attempt % 3))
         })
         socket.on('error', () => undefined)
         socket.on('close', () => resolve())

@@ -48,7 +48,7 @@ export function addEnginePolicies(builder: SampleBuilder): void {
   })
   builder.apply(datasets, { time: builder.ago(60 * days) })
   addKyvernoPolicies(add, toTimestamp(created))
-  addGatekeeperPolicies(add, toTimestamp(builder.ago(minutes)))
+  addGatekeeperPolicies(add, toTimestamp(builder.ago(1 * minutes)))
   const ownerPolicy = { policy: 'require-owner', source: 'KyvernoValidatingPolicy' }
   addReport(builder, notebook, { ...ownerPolicy, result: 'fail', message: engineMessages.owner })
   addReport(builder, oldReport, {

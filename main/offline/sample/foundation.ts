@@ -113,7 +113,7 @@ function addNode(builder: SampleBuilder, name: string): void {
       ? { 'node-role.kubernetes.io/control-plane': '' }
       : { 'node-role.kubernetes.io/worker': '' }),
   }
-  const podCIDR = `10.42.${nodeNames.indexOf(name as 'mill-a1') + 1}.0/24`
+  const podCIDR = `10.42.${nodeNames.indexOf(name as (typeof nodeNames)[number]) + 1}.0/24`
   const taints =
     name === 'mill-b1'
       ? { taints: [{ key: 'maintenance', value: 'planned', effect: 'PreferNoSchedule' }] }

@@ -13,8 +13,8 @@ export function addIncidents(builder: SampleBuilder): void {
   const { now } = builder
   for (const pod of builder.pods('payments', { 'app.kubernetes.io/name': 'fraud-check' })) {
     builder.add(
-      makeBackOffEvent(pod, now - hours, now - 3 * minutes, 41),
-      makeStartedEvent(pod, now - hours, now - 3 * minutes, 17),
+      makeBackOffEvent(pod, now - 1 * hours, now - 3 * minutes, 41),
+      makeStartedEvent(pod, now - 1 * hours, now - 3 * minutes, 17),
     )
   }
   for (const pod of builder.pods('platform', { 'app.kubernetes.io/name': 'image-verifier' })) {

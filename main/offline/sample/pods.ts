@@ -25,7 +25,7 @@ export type PodState =
   | { readonly type: 'pending'; readonly reason: string }
   | { readonly type: 'completed'; readonly durationMs: number }
 
-const running: PodState = { type: 'running' }
+const defaultState: PodState = { type: 'running' }
 
 export interface PodOptions {
   readonly name: string
@@ -194,7 +194,7 @@ function makePodStatus(
   podIp: string,
   now: number,
 ): object {
-  const { state = running, container, created } = options
+  const { state = defaultState, container, created } = options
   const isReady = state.type === 'running'
   const readySince =
     state.type === 'running' && state.restarts !== undefined
@@ -227,7 +227,7 @@ function makePodStatus(
 
 /** Creates a Pod with the fields that its controller and the kubelet would set. */
 export function makePod(builder: SampleBuilder, options: PodOptions): KubeObject {
-  const { name, created, owner, labels, spec, state = running } = options
+  const { name, created, owner, labels, spec, state = defaultState } = options
   const node = options.node ?? builder.allocateNode()
   const podIp = spec.hostNetwork === true ? getNodeIp(node) : builder.allocatePodIp(node)
   const base = makeObject('Pod', owner.metadata.namespace ?? '', name, created, {

@@ -97,7 +97,7 @@ it.each([
   ['system:serviceaccount:shop:web', 'pods', 'workloads'],
   ['ada', 'pods', 'interactive'],
   ['system:anonymous', 'pods', 'catch-all'],
-])('gives %s a priority level for listing %s', (username, resource, level) => {
+])('assigns a request by %s to list %s to priority level %s', (username, resource, level) => {
   const schemas = orderFlowSchemas(ofKind('FlowSchema'), ofKind('PriorityLevelConfiguration'))
   const match = classifyRequest(
     schemas,
@@ -321,16 +321,15 @@ describe('sample activity', () => {
 
   it('schedules no Pods on cordoned nodes', () => {
     const { store, clock } = simulate(0)
-    const pods = () =>
-      store
+    const podNames = () => store
         .collection(kinds.Pod)
         .list('shop')
         .map(({ metadata }) => metadata.name)
-    const before = pods()
+    const before = podNames()
     for (const node of [...store.collection(kinds.Node).list()])
       store.put(kinds.Node, { ...node, spec: { unschedulable: true } })
     clock.advance(2 * minutes)
-    expect(pods()).toEqual(before)
+    expect(podNames()).toEqual(before)
   })
 
   it('keeps restarting the crashing Pod and increments its Event count', () => {
@@ -376,7 +375,7 @@ describe('sample activity', () => {
   })
 
   it('renews node Leases', () => {
-    const { store } = simulate(minutes)
+    const { store } = simulate(1 * minutes)
     const lease = store.get(
       getStoredResource(findObject('Lease', 'mill-a1', 'kube-node-lease') as KubeObject),
       'kube-node-lease',

@@ -133,7 +133,7 @@ function addVolume(builder: SampleBuilder, options: StatefulSetOptions, claim: s
   const volumeSpec = {
     ...common,
     capacity: { storage },
-    csi: { driver: `block.csi.lanternfish.example`, fsType: 'ext4', volumeHandle: `vol-${handle}` },
+    csi: { driver: 'block.csi.lanternfish.example', fsType: 'ext4', volumeHandle: `vol-${handle}` },
     claimRef: {
       apiVersion: 'v1',
       kind: 'PersistentVolumeClaim',

@@ -8,7 +8,7 @@ it.each([
   [0, 8e9],
   [2 ** 64, 8e9],
   [2e9, 1e9],
-])('ignores free memory, and respects a container limit of %d bytes', (limit, expected) => {
+])('returns half of the total or container memory when constrainedMemory() is %d', (limit, expected) => {
   const spy = vi.spyOn(process, 'constrainedMemory').mockReturnValue(limit)
   onTestFinished(() => spy.mockRestore())
   expect(getMemoryLimit()).toBe(expected)

@@ -22,7 +22,7 @@ beforeEach(async () => {
 })
 afterEach(() => rm(folder, { recursive: true }))
 
-it('serves the sample from a private socket folder and removes it on stop', async () => {
+it('serves the sample cluster on a socket in a private folder, and removes the folder on stop', async () => {
   const sample = await startSample({ folder })
   const socketDir = dirname(sample.socketPath)
   if (hasSocketFolder) expect(statSync(socketDir).mode & 0o777).toBe(0o700)
@@ -41,7 +41,7 @@ it('serves the sample from a private socket folder and removes it on stop', asyn
   expect(await readdir(folder)).toEqual([])
 })
 
-it('makes no changes in static mode', async () => {
+it('keeps the resourceVersion constant in static mode', async () => {
   const sample = await startSample({ folder, isStatic: true })
   const getResourceVersion = async () =>
     (

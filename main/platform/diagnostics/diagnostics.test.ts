@@ -106,7 +106,7 @@ test.each([
   ['escaped PEM', JSON.stringify({ a: privateKey })],
   ['base64 of PEM', Buffer.from(privateKey).toString('base64')],
   ['JWT', `found ${jwt} here`],
-])('redacts a private key or token in the format: %s', (_name, text) => {
+])('redacts a credential encoded as %s', (_name, text) => {
   const result = redactText(text)
   expect(result).toContain('[redacted]')
   expect(result).not.toContain(privateKey.split('\n')[1])

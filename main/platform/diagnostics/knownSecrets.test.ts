@@ -26,7 +26,7 @@ test('evicts only the oldest tokens and keeps the rest fully masked', () => {
   expect(secrets.size).toBeLessThan(1500)
 })
 
-test('refreshes a secret that is added again, and accepts an evicted one', () => {
+test('adding a secret again prevents its eviction, or restores it after eviction', () => {
   const secrets = new KnownSecrets()
   const refreshed = token()
   const [evicted = '', ...others] = Array.from({ length: 1500 }, token)

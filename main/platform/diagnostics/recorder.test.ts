@@ -65,7 +65,7 @@ test('keeps recent requests, newest first, and all open streams', () => {
   expect(recorder.getTotals('a')).toEqual({ total: 501, failed: 1, streamCount: 0 })
 })
 
-test('evicts the least recently used contexts', () => {
+test('keeps at most 60 contexts, including the most recent one', () => {
   const recorder = new Recorder(systemClock, new KnownSecrets())
   for (let index = 0; index < 100; index++)
     recorder

@@ -70,7 +70,10 @@ describe('calls', () => {
   it('passes parsed params to the handler and replies with its result', async () => {
     const received: unknown[] = []
     const { send, replies } = start({
-      'contexts.open': async (params: unknown) => received.push(params) && null,
+      'contexts.open': async (params: unknown) => {
+        received.push(params)
+        return null
+      },
     })
     send({ type: 'call', id: 1, method: 'contexts.open', params: { context: 'a' } })
     await tick()
@@ -108,11 +111,11 @@ describe('calls', () => {
   })
 
   it('aborts the handler on cancel and on disconnect', async () => {
-    const aborted: number[] = []
+    let abortCount = 0
     const waitForAbort = (_params: unknown, signal: AbortSignal) =>
       new Promise((_resolve, reject) => {
         signal.addEventListener('abort', () => {
-          aborted.push(1)
+          abortCount += 1
           reject(new DOMException('aborted', 'AbortError'))
         })
       })
@@ -123,7 +126,7 @@ describe('calls', () => {
     await tick()
     expect(replies).toMatchObject([{ type: 'error', id: 1, error: { kind: 'cancelled' } }])
     connection.close()
-    expect(aborted).toHaveLength(2)
+    expect(abortCount).toBe(2)
   })
 })
 

@@ -67,7 +67,7 @@ testWithOpa('limits a run-time error to the input that causes it', async () => {
   expect(results.map(result => result?.type)).toEqual(['violations', 'error', 'violations'])
 })
 
-testWithOpa('does not pass a template without a violation rule', async () => {
+testWithOpa('reports a template without a violation rule as unavailable', async () => {
   expect(await run('deny[{"msg": "m"}] { true }')).toMatchObject([
     { type: 'unavailable', reason: expect.stringContaining('no violation rule') },
   ])
@@ -112,7 +112,7 @@ testWithOpa('stops a template that builds a huge string in one allocation', asyn
   expect(await run(`violation[{"msg": "m"}] { ${rule} }`)).toEqual(outOfMemory)
 })
 
-describe.skipIf(process.platform === 'win32')('behind a shim', () => {
+describe.skipIf(process.platform === 'win32')('opa installed as a version manager’s shim script', () => {
   async function shim(script: string): Promise<Partial<OpaOptions>> {
     const folder = await mkdtemp(join(tmpdir(), 'gatehouse-shim-'))
     onTestFinished(() => rm(folder, { recursive: true }))
@@ -140,9 +140,8 @@ describe.skipIf(process.platform === 'win32')('behind a shim', () => {
   })
 })
 
-test.each([{ env: { PATH: '.' } }, { configuredPath: () => 'opa' }])(
-  'reports a missing opa executable',
-  async options => {
+test.each([['PATH has only a relative folder', { env: { PATH: '.' } }], ['the configured path is relative', { configuredPath: () => 'opa' }]])(
+  'reports opa as missing if %s', async (_title, options) => {
     expect(await run('', [{}], options)).toMatchObject([{ type: 'unavailable', isOpaMissing: true }])
   },
 )

@@ -46,7 +46,7 @@ test.each<[string, string | Buffer, string]>([
   ['Windows-1252', Buffer.from(validJson, 'latin1'), 'not valid UTF-8'],
   ['a list', '["*"]', 'JSON object'],
   ['null', 'null', 'JSON object'],
-  ['one wrong entry', '{"protectedContexts": ["*", 7]}', '"protectedContexts" must be a list of strings'],
+  ['a non-string entry', '{"protectedContexts": ["*", 7]}', '"protectedContexts" must be a list of strings'],
   ['a string instead of a list', '{"protectedIds": "/a#b"}', '"protectedIds" must be'],
   ['a name as an ID', '{"protectedIds": ["sample", "prod"]}', '"prod" in "protectedIds" is not a context ID'],
   ['an ID with ~', '{"protectedIds": ["~/.kube/config#prod"]}', 'absolute path of a kubeconfig'],
@@ -107,7 +107,7 @@ test.skipIf(isWindows || process.getuid?.() === 0)('blocks writes until the file
   expect(settings.writeBlock).toBeNull()
 })
 
-test('notices a file that breaks and is repaired while it is watched', () => {
+test('blocks writes when the watched file becomes invalid, and allows them after a repair', () => {
   vi.useFakeTimers()
   const settings = open('{"theme": "dark"}')
   const blockStates: boolean[] = []
@@ -132,14 +132,14 @@ test('does not overwrite repaired values with changes that were based on default
   expect(readSaved()).toMatchObject({ kubeconfigPaths: ['/existing'], theme: 'dark' })
 })
 
-test('does not overwrite a read-only list that was repaired a moment ago', () => {
+test('does not overwrite a read-only list that was repaired since the last read', () => {
   const settings = open('{')
   writeFileSync(file, validJson)
   expect(() => settings.change({ protectedContexts: ['new'] })).toThrow('Try again')
   expect(settings.value.get().protectedContexts).toEqual(['prod-é*'])
 })
 
-test('keeps the read-only list while an editor replaces the file', () => {
+test('keeps the read-only list while the file is missing, as when an editor replaces it', () => {
   const settings = open(validJson)
   rmSync(file)
   settings.refresh()

@@ -34,7 +34,7 @@ it('replaces a worker that ignores cancellation', async () => {
     return 'spin'
   }
   const firstGeneration = await worker.run(generation => generation)
-  await expect(worker.run(spin, abort)).rejects.toMatchObject({ body: { kind: 'cancelled' } })
+  await expect(worker.run(spin, { signal: abort.signal })).rejects.toMatchObject({ body: { kind: 'cancelled' } })
   expect(await worker.run(generation => generation)).toBe(Number(firstGeneration) + 1)
 })
 

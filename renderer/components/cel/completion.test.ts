@@ -85,13 +85,13 @@ describe('CEL completion', () => {
   })
 
   it.each([
-    ['object.__proto__.', sources],
-    ['object.constructor.', sources],
-    ['object.', { ...sources, schema: { root: 'Loop', schemas: sources.schema?.schemas ?? {} } }],
-    ['object.', { ...sources, schema: { root: '__proto__', schemas: {} } }],
-    [`${'object.a('.repeat(2000)}`, sources],
-    [']]]].', sources],
-  ] as const)('does not throw on %.20j', (text, customSources) =>
+    ['a __proto__ field', 'object.__proto__.', sources],
+    ['a constructor field', 'object.constructor.', sources],
+    ['a circular $ref', 'object.', { ...sources, schema: { root: 'Loop', schemas: sources.schema?.schemas ?? {} } }],
+    ['a root schema named __proto__', 'object.', { ...sources, schema: { root: '__proto__', schemas: {} } }],
+    ['deeply nested calls', 'object.a('.repeat(2000), sources],
+    ['unbalanced brackets', ']]]].', sources],
+  ] as const)('does not throw on %s', (_, text, customSources) =>
     expect(() => labels(text, customSources)).not.toThrow(),
   )
 })

@@ -36,7 +36,7 @@ export function getCelSuggestions(text: string, sources: CompletionSources): Sug
   const last = tokens.at(-1)
   if (last === undefined) return { from: text.length, options: suggestGlobals(sources, []) }
   // There is nothing to complete in a literal.
-  if (last.type === 'string' || last.type === 'comment' || last.type === 'number') return null
+  if (last.type === 'string' ||  last.type === 'number') return null
   const isName = /^[A-Za-z_]/.test(last.text) && text.endsWith(last.text)
   const before = isName ? tokens.slice(0, -1) : tokens
   const from = isName ? text.length - last.text.length : text.length

@@ -34,7 +34,7 @@ describe('findExpressions', () => {
   })
 
   it.each(['object', 'replicas', '5', "'it", 'metadata', "s'", 'b', 'string', '+'])(
-    'maps %j to its source offset regardless of quoting and folding',
+    'maps %j to its offset in the YAML regardless of quoting and folding',
     word => {
       for (const { source, toTextOffset } of findExpressions(policy)) {
         const offset = source.indexOf(word)
@@ -48,8 +48,11 @@ describe('findExpressions', () => {
     'a: [',
     '- expression: x',
     'spec: &a\n  x: *a',
-    '['.repeat(20_000),
     '\u0000',
     'spec:\n  expression: 5',
   ])('finds nothing in %j', text => expect(findExpressions(text)).toEqual([]))
+  
+  it('finds nothing in 20,000 unclosed brackets', () => {
+    expect(findExpressions('['.repeat(20_000))).toEqual([])
+  })
 })

@@ -91,7 +91,7 @@ it.each([
   ],
   ['objct.spec.replicas > 1', 'error', "undeclared reference to 'objct'. Did you mean object?"],
   ['size(object.kind >', 'error', "Unexpected end of expression: missing ')'."],
-])('reports %s', (expression, severity, message) => {
+])('reports a problem in %s', (expression, severity, message) => {
   expect(validate(validation(expression))).toMatchObject([{ severity, message }])
 })
 

@@ -19,7 +19,7 @@ test.each([
   expect(formatUsage(unit, value)).toBe(text)
 })
 
-test('adds a unit to whole cores and does not round small shares to zero', () => {
+test('adds a unit to values in cores and shows small percentages as <1%', () => {
   expect([
     formatUsageWithUnit('cpu', 1000),
     formatUsageWithUnit('cpu', 1500),

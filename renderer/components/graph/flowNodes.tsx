@@ -51,7 +51,7 @@ export function toFlowNodes(
   selection: { readonly id: string | null; readonly elementId: string },
   previous: readonly FlowNode[],
 ): FlowNode[] {
-  const activeId = (id: string) => (id === selection.id ? selection.elementId : undefined)
+  const getActiveId = (id: string) => (id === selection.id ? selection.elementId : undefined)
   const byId = new Map(groups.map(group => [group.id, group]))
   const nodes: FlowNode[] = []
   for (const [id, groupLayout] of layout.groups) {
@@ -59,11 +59,11 @@ export function toFlowNodes(
     if (group === undefined) continue
     const { header, isExpanded } = group
     const edges = routeGroupEdges(group, groupLayout, selection.id)
-    const data = { header, isExpanded, inset: groupLayout.inset, edges, activeId: activeId(id) }
+    const data = { header, isExpanded, inset: groupLayout.inset, edges, activeId: getActiveId(id) }
     nodes.push({ id, type: 'frame', ...toPositionProps(groupLayout.box), data })
     for (const node of group.nodes) {
       const point = groupLayout.content?.nodes.get(node.id)
-      const data = { node, activeId: activeId(node.id) }
+      const data = { node, activeId: getActiveId(node.id) }
       if (point !== undefined)
         nodes.push({
           id: node.id,

@@ -47,7 +47,7 @@ export function closeInDock(key: string): void {
   }))
 }
 
-export function changeDock(change: Partial<Omit<DockState, 'items' | 'focusRequests' | 'unread'>>): void {
+export function changeDock(change: Partial<Omit<DockState, 'items' | 'focusRequestCount' | 'unread'>>): void {
   dock.setState(change)
 }
 

@@ -7,7 +7,7 @@ import { MetricRenderer } from './MetricRenderer.ts'
 import styles from './VirtualTable.module.css'
 
 /** The DOM structure of a cell. `textWithAge` has a dimmed age in parentheses, like `3 (5m ago)`. */
-type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'bracket' | 'metric' | 'custom'
+type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'textWithAge' | 'metric' | 'custom'
 
 /**
  * Renders one cell. Nodes are created once per layout and updated in place, and unchanged text is skipped,
@@ -65,7 +65,7 @@ export class CellRenderer {
         this.#setText(this.#text, model.text)
         return
       case 'age':
-        this.#setShape(model.tail === '' ? 'text' : 'bracket')
+        this.#setShape(model.tail === '' ? 'text' : 'textWithAge')
         this.#setClass('')
         this.tick(now)
         return
@@ -161,7 +161,7 @@ export class CellRenderer {
       case 'metric':
         this.#metric ??= new MetricRenderer(this.#hasSparkline)
         return [this.#metric.element]
-      case 'bracket': {
+      case 'textWithAge': {
         const tail = document.createElement('span')
         tail.className = styles.faint ?? ''
         this.#dimmedText = document.createTextNode('')

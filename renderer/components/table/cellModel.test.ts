@@ -31,7 +31,7 @@ it.each<[string, DisplayColumn, Cell, object]>([
     'Failed',
     { type: 'chip', text: 'Failed', tone: 'bad' },
   ],
-  ['shows Running as text if health is unknown', createColumn('Status'), 'Running', { type: 'text' }],
+  ['shows Running as text without health data', createColumn('Status'), 'Running', { type: 'text' }],
   [
     'shows an unknown status as text',
     createColumn('Status'),
@@ -44,7 +44,7 @@ it.each<[string, DisplayColumn, Cell, object]>([
     'Running',
     { type: 'text', text: 'Running' },
   ],
-  ['dims a placeholder', createColumn('Node'), '<none>', { type: 'text', isFaint: true }],
+  ['shows <none> as faint text', createColumn('Node'), '<none>', { type: 'text', isFaint: true }],
   ['leaves a missing cell empty', createColumn('Node'), null, { type: 'text', text: '' }],
   ['shows zero as 0', createColumn('Restarts'), 0, { type: 'text', text: '0' }],
   [
@@ -104,7 +104,7 @@ it.each([
   ['2/2', 'healthy', '', { text: '2/2', tone: 'good' }],
   ['0/2', 'degraded', '', { text: '0/2', tone: 'bad' }],
   ['2/2', 'degraded', 'FailedCreate', { text: '2/2, FailedCreate', tone: 'bad' }],
-] as const)('a Ready cell of %s shows the health %s %s', (ready, state, reason, chip) => {
+] as const)('shows Ready %s as a chip if the health is %s with reason %j', (ready, state, reason, chip) => {
   const row = { ...createRow(ready), health: { state, reason, ready } }
   const column = { ...createColumn('Ready'), isHealthColumn: true }
   expect(getCellModel(row, column, options)).toEqual({ type: 'chip', ...chip })

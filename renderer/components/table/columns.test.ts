@@ -106,7 +106,7 @@ it('gives duplicate columns unique keys that are stable when columns are added',
   expect(getColumnKeys(extended).filter(key => keys.includes(key))).toHaveLength(3)
 })
 
-it('formats a timestamp cell as its current age', () => {
+it('formats timestamps as ages and other cells as plain text', () => {
   expect(cellText({ prefix: '3 (', since: 1000, suffix: ' ago)' }, 61_000)).toBe('3 (60s ago)')
   expect(cellText(1000, 61_000, true)).toBe('60s')
   expect(cellText(1000, 61_000)).toBe('1000')

@@ -16,7 +16,7 @@ it.each([
   ['PageDown', 30],
   ['PageUp', -10],
   ['x', null],
-])('from row 10 of 100, %s moves to %s', (key, target) => {
+])('maps %s to the unclamped index %s, from row 10 of 100 with 20 rows per page', (key, target) => {
   expect(getTargetIndex(key, 10, 20, 100)).toBe(target)
 })
 
@@ -38,7 +38,8 @@ const createSnapshot = (...keys: string[]): TableSnapshot => ({
   total: keys.length,
 })
 const noModifiers = { altKey: false, ctrlKey: false, metaKey: false, shiftKey: false }
-const key = (name: string, modifiers: Partial<typeof noModifiers> = {}) => ({
+const pageSize = 10
+const keyEvent = (name: string, modifiers: Partial<typeof noModifiers> = {}) => ({
   ...noModifiers,
   ...modifiers,
   key: name,
@@ -56,10 +57,10 @@ describe('TableCursor', () => {
   })
 
   it.each(['nextRow', 'k', 'g', 'ArrowDown', 'ArrowUp'])(
-    'activates the first row on an initial %s and keeps it on focus',
+    'activates the first row if the first key is %s, and keeps it active on focus',
     first => {
       const cursor = new TableCursor()
-      expect(cursor.handleKey(key(first), rows, 10)).toEqual({ type: 'moved', to: 0 })
+      expect(cursor.handleKey(keyEvent(first), rows, pageSize)).toEqual({ type: 'moved', to: 0 })
       cursor.focus(rows)
       expect(cursor.getActiveIndex(rows)).toBe(0)
     },
@@ -80,32 +81,32 @@ describe('TableCursor', () => {
   it('extends the selection from the anchor with Shift', () => {
     const cursor = new TableCursor()
     cursor.handleClick(2, click(), rows)
-    cursor.handleKey(key('ArrowUp', { shiftKey: true }), rows, 10)
-    cursor.handleKey(key('ArrowUp', { shiftKey: true }), rows, 10)
+    cursor.handleKey(keyEvent('ArrowUp', { shiftKey: true }), rows, pageSize)
+    cursor.handleKey(keyEvent('ArrowUp', { shiftKey: true }), rows, pageSize)
     expect([...cursor.selected]).toEqual(['a', 'b', 'c'])
   })
 
   it('selects with Space, Ctrl+click and Ctrl+A, and clears with Escape', () => {
     const cursor = new TableCursor()
     cursor.focus(rows)
-    cursor.handleKey(key(' '), rows, 10)
+    cursor.handleKey(keyEvent(' '), rows, pageSize)
     cursor.handleClick(2, click({ ctrlKey: true }), rows)
     expect([...cursor.selected]).toEqual(['a', 'c'])
-    cursor.handleKey(key('a', { ctrlKey: true }), rows, 10)
+    cursor.handleKey(keyEvent('a', { ctrlKey: true }), rows, pageSize)
     expect(cursor.selected.size).toBe(4)
-    cursor.handleKey(key('Escape'), rows, 10)
+    cursor.handleKey(keyEvent('Escape'), rows, pageSize)
     expect(cursor.selected.size).toBe(0)
   })
 
   it('leaves other keys unhandled', () => {
     const cursor = new TableCursor()
-    for (const event of [key('y'), key('Escape'), key('j', { altKey: true }), key('k', { ctrlKey: true })])
-      expect(cursor.handleKey(event, rows, 10).type).toBe('unhandled')
+    for (const event of [keyEvent('y'), keyEvent('Escape'), keyEvent('j', { altKey: true }), keyEvent('k', { ctrlKey: true })])
+      expect(cursor.handleKey(event, rows, pageSize).type).toBe('unhandled')
   })
 
   it('opens the active row on Enter', () => {
     const cursor = new TableCursor()
     cursor.focus(rows)
-    expect(cursor.handleKey(key('Enter'), rows, 10)).toMatchObject({ type: 'opened', row: { key: 'a' } })
+    expect(cursor.handleKey(keyEvent('Enter'), rows, pageSize)).toMatchObject({ type: 'opened', row: { key: 'a' } })
   })
 })

@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { DisplayColumn } from './columns.ts'
 import { getPageSize, getScrollTopForRow, getVisibleRange, layOutColumns } from './layout.ts'
 
+const rowHeight = 26
+const viewportHeight = 676
 const columns: readonly DisplayColumn[] = [
   { type: 'namespace', name: 'Namespace', description: '' },
   { type: 'name', name: 'Name', description: '' },
@@ -85,18 +87,18 @@ it.each([
   [2600, 0, { first: 0, last: 0 }],
   [2600, 50, { first: 50, last: 50 }],
 ])('renders the visible rows plus overscan at offset %d with %d rows', (top, rowCount, range) => {
-  expect(getVisibleRange(top, 676, 26, rowCount)).toEqual(range)
+  expect(getVisibleRange(top, viewportHeight, rowHeight, rowCount)).toEqual(range)
 })
 
 it('pages by the number of rows below the header, minus one', () => {
-  expect(getPageSize(676, 26)).toBe(24)
-  expect(getPageSize(10, 26)).toBe(1)
+  expect(getPageSize(viewportHeight, rowHeight)).toBe(24)
+  expect(getPageSize(10, rowHeight)).toBe(1)
 })
 
 it.each([
   ['aligns a row above the viewport with the header', 10, 520, 260],
-  ['aligns a row below the viewport with the bottom edge', 50, 520, 52 * 26 - 676],
+  ['aligns a row below the viewport with the bottom edge', 50, 520, 52 * rowHeight - viewportHeight],
   ['does not scroll for a visible row', 30, 520, 520],
 ])('%s', (_rule, index, top, expected) => {
-  expect(getScrollTopForRow(index, top, 676, 26)).toBe(expected)
+  expect(getScrollTopForRow(index, top, viewportHeight, rowHeight)).toBe(expected)
 })

@@ -71,7 +71,7 @@ it('emits the final count after the throttle interval', () => {
   expect(emitted.at(-1)?.matching).toBe(3)
 })
 
-it('emits significant changes immediately', () => {
+it('emits immediately when the table becomes empty or non-empty, or its columns or error change', () => {
   const { emitted, setRowCount, feed } = setup()
   setRowCount(1)
   setRowCount(0)

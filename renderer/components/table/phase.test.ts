@@ -9,7 +9,7 @@ const source = (status: SourcePhase, namespace = '', context = 'c'): SourceStatu
   status,
 })
 
-describe('getLiveness', () => {
+describe('getSyncStatus', () => {
   it.each([
     [[{ phase: 'live' }, { phase: 'live' }], 'live'],
     [[{ phase: 'live' }, { phase: 'loading', received: 1, total: null }], 'loading'],
@@ -38,7 +38,7 @@ describe('getLiveness', () => {
     expect(getNotices([needsLogin()], 'pods')[0]?.detail).toBe(error.message)
   })
 
-  it('sums progress and has no total while one is unknown', () => {
+  it('sums progress, with a null total if any source has an unknown total', () => {
     const loading = (received: number, total: number | null) => source({ phase: 'loading', received, total })
     expect(getLiveness([loading(5, 10), loading(1, 2)])).toMatchObject({ received: 6, total: 12 })
     expect(getLiveness([loading(5, 10), loading(1, null)])).toMatchObject({ received: 6, total: null })

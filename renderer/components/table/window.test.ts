@@ -11,7 +11,7 @@ describe('planWindow', () => {
     expect(planWindow(current, 100, 140, 10_000)).toBe(current)
   })
 
-  it('moves ahead before the visible rows reach its end', () => {
+  it('advances the window before the visible rows reach its end', () => {
     const next = planWindow({ start: 0, count: 200 }, 150, 190, 10_000)
     expect(next.start).toBe(102)
     expect(next.start + next.count).toBeGreaterThan(290)

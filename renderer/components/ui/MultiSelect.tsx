@@ -109,7 +109,7 @@ function OptionList({
             field.current?.focus()
           }}
         >
-          {'Clear selection'}
+          Clear selection
         </Button>
         {canAdd && <Button onPress={submit}>{`Add “${text.trim()}”`}</Button>}
       </div>

@@ -27,7 +27,7 @@ describe('formatDuration matches kubectl', () => {
     [730 * day, '2y'],
     [800 * day, '2y70d'],
     [9 * 365 * day, '9y'],
-  ])('%d ms is %s', (milliseconds, text) => {
+  ])('formats %d ms as %s', (milliseconds, text) => {
     expect(formatDuration(milliseconds)).toBe(text)
   })
 })

@@ -17,7 +17,7 @@ it.each([
   ['we', 'a', false],
   ['10.0.0.1', undefined, false],
   ['', 'a', false],
-])('for "%s", ranks %s first and sets isExact to %s', (text, id, expected) => {
+])('searches for %j (top match: %s, exact: %s)', (text, id, expected) => {
   const { matches, isExact } = searchOptions(options, text)
   expect([matches[0]?.id, isExact]).toEqual([id, expected])
 })

@@ -52,7 +52,7 @@ export function getLineContext(lines: Lines, lineNumber: number, column: number)
   const current = parseLine(lines.line(lineNumber))
   let keyColumnLimit = column
   let dashColumnLimit = column
-  for (const dash of current.dashes.filter(i => i < column).reverse()) {
+  for (const dash of current.dashes.filter(dashColumn => dashColumn < column).reverse()) {
     path.unshift('[]')
     keyColumnLimit = dash + 1
     dashColumnLimit = dash

@@ -24,7 +24,7 @@ const marks: Readonly<Record<CellState, Mark>> = {
 
 export function Permissions(props: TabProps<PermissionsResult> & { readonly query: AccessQuery }): ReactNode {
   const { context, params, query, result } = props
-  const isComparing = params.other + params.cluster !== ''
+  const isComparing = params.other !== '' || params.cluster !== ''
   const otherContext = params.cluster || context
   const subject = params.other || params.subject
   const { value, error } = useStream(

@@ -3,7 +3,7 @@ import type { PermissionsResult } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { buildPermissionGrid, findAllowingRules } from './permissionGrid.ts'
 
-const createResult = (...grants: readonly (readonly [string, string, string])[]): PermissionsResult => ({
+const createResult = (...grants: readonly (readonly [namespace: string, verb: string, resource: string])[]): PermissionsResult => ({
   type: 'permissions',
   identity: { username: 'ada', groups: [] },
   rules: grants.map(([namespace, verb, resource]) => ({

@@ -78,9 +78,8 @@ function ObjectPicker({ context, side, other, onChange }: SidePickerProps) {
   const kind = selectedKind ?? resource
   const contextOverride = side.context === context ? '' : side.context
   const selectContext = (target: ContextId) => {
-    const next = target === context ? '' : target
     // Keep the object selected, because users usually compare the same object across contexts.
-    onChange({ context: next, ref: side.ref ?? other.ref })
+    onChange({ context: target === context ? '' : target, ref: side.ref ?? other.ref })
   }
   return (
     <>
@@ -171,8 +170,11 @@ function NamePicker({ context, resource, value, onChange }: NamePickerProps) {
       ? null
       : {
           sources: [{ context, resource, namespaces: [] }],
-          ...{ labelSelector: '', fieldSelector: '', filter: text.slice(0, 250) },
-          ...{ sort: { column: 'Name', descending: false }, window: { start: 0, count: maxNames } },
+          labelSelector: '',
+          fieldSelector: '',
+          filter: text.slice(0, 250),
+          sort: { column: 'Name', descending: false },
+          window: { start: 0, count: maxNames },
         },
   )
   return (

@@ -9,7 +9,7 @@ const noPath = () => ''
 
 it.each([
   ['file:///home/me/a%20b.yaml', ['/home/me/a b.yaml']],
-  ['file:///C:/dumps/x.zip', ['C:/dumps/x.zip']],
+  ['file:///C:/snapshots/x.zip', ['C:/snapshots/x.zip']],
   ['# comment\r\nfile:///a\r\nfile:///b\r\nfile:///a', ['/a', '/b']],
   ['file://server/share/x', []],
   ['https://example.com/x.yaml', []],
@@ -18,6 +18,6 @@ it.each([
 ])('parses %j as %j', (uris, paths) => expect(getDroppedPaths(drop(uris), noPath)).toEqual(paths))
 
 test('returns file paths on the desktop but not in a browser', () => {
-  expect(getDroppedPaths(drop('', ['x.yaml']), file => `/dumps/${file.name}`)).toEqual(['/dumps/x.yaml'])
+  expect(getDroppedPaths(drop('', ['x.yaml']), file => `/snapshots/${file.name}`)).toEqual(['/snapshots/x.yaml'])
   expect(getDroppedPaths(drop('', ['x.yaml']), noPath)).toEqual([])
 })

@@ -3,7 +3,7 @@ import type { Tone } from '#renderer/components/ui/index.ts'
 import type { ContextEntry, Row, SessionState } from '#shared/ipc/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 
-const columnWidths: readonly (readonly [name: string, maxWidth: number])[] = [
+const columnWidths: readonly (readonly [name: string, maxChars: number])[] = [
   ['Read-only', 9],
   ['Status', 22],
   ['API server', 32],

@@ -23,7 +23,7 @@ it.each([
   [{ ...createSnapshot(['a']), status: { phase: 'closed' } as const }, '1 file could not be read completely'],
   [withDuplicates(createSnapshot(['a', 'b'])), '2 objects appear more than once with different content'],
   [withDuplicates(createSnapshot(['a'])), '1 object appears more than once with different content'],
-])('summarizes problems in one sentence', (snapshot, expected) =>
+])('summarizes problems in one sentence (case %#)', (snapshot, expected) =>
   expect(summarizeProblems(snapshot)).toBe(expected),
 )
 

@@ -26,7 +26,7 @@ test.each([
   [{ text: 'LINE 1', level: 'debug', context: '' }, [1]],
   [{ text: '', level: 'debug', context: 'a' }, [3]],
   [{ text: 'needle', level: 'debug', context: '' }, [3]],
-] as const)('filters by %j to %j', (filter, ids) => {
+] as const)('the filter %j matches the lines with IDs %j', (filter, ids) => {
   const lines = [line(1), line(2, { level: 'error' }), line(3, { context: 'a', fields: '{"x":"needle"}' })]
   expect(filterLogLines(lines, filter).map(({ id }) => id)).toEqual(ids)
 })

@@ -53,6 +53,6 @@ it.each([
   ['patch deployment', [patchDeployment]],
   ['apps/v1', [patchDeployment]],
   ['nonexistent', []],
-])('matches every term of “%s”', (filter, expected) => {
+])('returns the operations that match every term of "%s"', (filter, expected) => {
   expect(filterOperations(operations, filter)).toEqual(expected)
 })

@@ -27,7 +27,7 @@ export function ForwardActions({ forward }: ForwardActionsProps) {
       if (method !== 'forwards.restart') setIsStopping(false)
     }
   }
-  const [verb, method, successText] = canStop(forward)
+  const [verb, toggleMethod, pastVerb] = canStop(forward)
     ? (['Stop', 'forwards.stop', 'Stopped'] as const)
     : (['Start', 'forwards.restart', 'Started'] as const)
   const addresses = ports
@@ -39,7 +39,7 @@ export function ForwardActions({ forward }: ForwardActionsProps) {
         variant="quiet"
         label={`${verb} port forward to ${ref.name}`}
         isDisabled={isStopping}
-        onPress={() => void run(method, `${successText} port forward to ${ref.name}`)}
+        onPress={() => void run(toggleMethod, `${pastVerb} port forward to ${ref.name}`)}
       >
         {verb}
       </Button>

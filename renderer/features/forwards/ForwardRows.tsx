@@ -15,7 +15,7 @@ export interface ForwardRowsProps {
 export function ForwardRows({ forward }: ForwardRowsProps) {
   const { ref, kind, context, address, ports, pod, podChanges, connections, bytes } = forward
   const { tone, text } = getForwardStatus(forward)
-  const entry = useContextEntry(context)
+  const contextEntry = useContextEntry(context)
   return (
     <tbody className={styles.rows}>
       <tr>
@@ -35,7 +35,7 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
           ))}
         </td>
         <td>
-          <ContextName entry={entry} />
+          <ContextName entry={contextEntry} />
         </td>
         <td className={`${styles.pod} ${styles.mono}`} title={pod}>
           {pod}

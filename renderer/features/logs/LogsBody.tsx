@@ -95,7 +95,7 @@ const lineHeights = { compact: 20, comfortable: 24 } as const
 
 function Lines(props: LinesProps) {
   const { targetLabel, params, logs, mode, actions } = props
-  const { looks: display } = params
+  const display = params.looks // `looks` holds the display options.
   const { stats, feed, tags, findMatches } = logs
   const columns = useStable(JSON.stringify(display.columns), display.columns)
   const [isEmpty, setIsEmpty] = useState(true)

@@ -21,12 +21,12 @@ interface NetworkMatrixProps extends NetworkTabProps {
   readonly isLoading: boolean
 }
 
-const marks: Readonly<Record<Reach | 'outside', { readonly mark: Mark; readonly label: string }>> = {
+const marks: Readonly<Record<Reach | 'notApplicable', { readonly mark: Mark; readonly label: string }>> = {
   all: { mark: 'dot', label: 'All allowed' },
   some: { mark: 'half', label: 'Partly allowed' },
   none: { mark: 'ring', label: 'Denied' },
   unknown: { mark: 'diamond', label: 'Unknown' },
-  outside: { mark: 'dash', label: 'Not applicable' },
+  notApplicable: { mark: 'dash', label: 'Not applicable' },
 }
 
 interface Grid {
@@ -47,7 +47,7 @@ function buildNamespaceGrid({ namespaces, cells }: NonNullable<NetworkResult['ma
         Reach,
         number,
       ][]
-      if (counts.length === 0) return { reach: 'outside', detail: '' }
+      if (counts.length === 0) return { reach: 'notApplicable', detail: '' }
       const reachValues = counts.map(([reach]) => reach)
       const reach =
         reachValues.length === 1

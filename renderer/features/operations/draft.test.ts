@@ -8,7 +8,7 @@ import {
 } from './draft.ts'
 
 describe('form validation', () => {
-  it('accepts the same keys as the API server', () => {
+  it('accepts only qualified names as label and annotation keys', () => {
     for (const key of ['app', 'app.kubernetes.io/name', 'A_b.c-9']) expect(validatePairKey(key)).toBeNull()
     for (const key of ['', '-a', 'a/b/c', 'Upper.Case/a', 'a'.repeat(64), '/a'])
       expect(validatePairKey(key)).not.toBeNull()
@@ -24,7 +24,7 @@ describe('form validation', () => {
     for (const key of ['', '.', '..', '..a', 'a/b']) expect(validateDataKey(key)).not.toBeNull()
   })
 
-  it('requires a change before planning', () => {
+  it('reports missing input for a label operation without changes', () => {
     expect(describeMissingInput(createOperation('labels', null))).not.toBeNull()
     expect(describeMissingInput({ type: 'labels', changes: { app: '' } })).toBeNull()
     expect(describeMissingInput(createOperation('delete', null))).toBeNull()

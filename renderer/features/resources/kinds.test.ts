@@ -49,7 +49,7 @@ describe('kind grouping', () => {
   })
 })
 
-it.each(['dep', 'deploy', 'apps', 'DEPLOYMENT'])('finds a kind by %s', text => {
+it.each(['dep', 'deploy', 'apps', 'DEPLOYMENT'])('matches Deployment for the search text %j', text => {
   expect(kindMatches(kind('apps', 'v1', 'deployments', 'Deployment', { shortNames: ['deploy'] }), text)).toBe(
     true,
   )

@@ -20,7 +20,7 @@ it.each([
   ],
   ['trigger', ref('batch', 'cronjobs'), ['create batch/jobs/ ']],
   ['evict', ref('', 'pods'), ['create /pods/eviction web']],
-] as const)('%s checks the permissions that it uses', (id, target, expected) => {
+] as const)('returns the access checks for the %s action', (id, target, expected) => {
   const checks = getAccessChecks(id, target)
   expect(
     checks.map(
@@ -33,7 +33,7 @@ it.each([
   ['', 'Pending', ['bind']],
   ['node-1', 'Running', ['logs', 'shell', 'evict']],
   ['node-1', 'Succeeded', ['logs', 'evict']],
-])('a Pod on node "%s" in phase %s offers %j', (nodeName, phase, expected) => {
+])('a Pod with nodeName %j in phase %s offers the actions %j', (nodeName, phase, expected) => {
   const pod: KubeObject = {
     apiVersion: 'v1',
     kind: 'Pod',

@@ -22,7 +22,7 @@ it.each([
   ['', 'nodes', ['debug']],
   ['', 'configmaps', []],
   ['example.org', 'pods', []],
-])('offers the expected actions for %s %s', (group, resource, expected) => {
+])('offers the supported actions for group %j, resource %j', (group, resource, expected) => {
   expect(getActionIds(group, resource)).toEqual(expected)
   expect(hasLogs({ group, version: 'v1', resource })).toBe((expected as string[]).includes('logs'))
 })

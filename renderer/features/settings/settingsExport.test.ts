@@ -17,7 +17,7 @@ it.each([
 
 const consentSettings = { consents: ['shop'], prometheus: { shop: 'monitoring/http:prometheus:9090' } }
 
-test('covers every consent setting', () => {
+test('the consentSettings fixture lists every consent setting', () => {
   const consentEntries = Object.entries(settingCategories).filter(([, category]) => category === 'consent')
   expect(consentEntries.map(([key]) => key)).toEqual(Object.keys(consentSettings))
 })

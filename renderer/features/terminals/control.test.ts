@@ -10,7 +10,7 @@ function createControl(name: string, isOwner: boolean, sizeSenders: string[]): T
   return control
 }
 
-it('transfers ownership to the window in which the user typed last', async () => {
+it('transfers ownership to the window that acquired it last, and resends its size if another window resized', async () => {
   const sizeSenders: string[] = []
   const first = createControl('first', true, sizeSenders)
   const second = createControl('second', false, sizeSenders)

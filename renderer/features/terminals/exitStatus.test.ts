@@ -41,7 +41,7 @@ it.each([
   })
 })
 
-it('does not report an exit for a lost connection', () => {
+it('distinguishes a lost connection from an exit with an unknown code', () => {
   expect(describeExit({ ...terminal, phase: 'lost' })?.detail).toBe('The process may still be running.')
   expect(describeExit({ ...terminal, phase: 'ended' })?.title).toContain('unknown code')
 })

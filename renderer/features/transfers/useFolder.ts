@@ -24,10 +24,10 @@ export interface FolderBrowser {
 }
 
 export function useFolder(target: ContainerTarget, initialFolder: string): FolderBrowser {
-  const [{ folder, cursor }, setLocation] = useState({ folder: initialFolder, cursor: '' })
+  const [{ folder, activeName }, setLocation] = useState({ folder: initialFolder, activeName: '' })
   const { value, error, refetch } = useCall('transfers.folder', { ...target, path: folder })
   const files = useMemo(() => (value === null ? null : sortFiles(value.files)), [value])
-  const cursorIndex = files?.findIndex(({ name }) => name === cursor) ?? -1
+  const cursorIndex = files?.findIndex(({ name }) => name === activeName) ?? -1
   const activeIndex = cursorIndex < 0 && files !== null && files.length > 0 ? 0 : cursorIndex
   return {
     folder,
@@ -36,14 +36,14 @@ export function useFolder(target: ContainerTarget, initialFolder: string): Folde
     error,
     activeIndex,
     file: files?.[activeIndex] ?? null,
-    select: index => setLocation({ folder, cursor: files?.[index]?.name ?? '' }),
-    navigate: path => setLocation({ folder: path, cursor: '' }),
+    select: index => setLocation({ folder, activeName: files?.[index]?.name ?? '' }),
+    navigate: path => setLocation({ folder: path, activeName: '' }),
     // Select the folder that the user came from.
     goUp: () => {
-      if (folder !== '/') setLocation({ folder: dirname(folder), cursor: basename(folder) })
+      if (folder !== '/') setLocation({ folder: dirname(folder), activeName: basename(folder) })
     },
     open: file => {
-      if (isFolder(file)) setLocation({ folder: joinPath(folder, file.name), cursor: '' })
+      if (isFolder(file)) setLocation({ folder: joinPath(folder, file.name), activeName: '' })
     },
     refresh: refetch,
   }

@@ -17,7 +17,7 @@ it.each([
 it.each([
   ['MacIntel', null],
   ['Win32', 'Mod K'],
-])('on %s Control+K is %s, and Mod K opens the palette', (platform, chord) => {
+])('uses the platform’s primary modifier as Mod on %s', (platform, chord) => {
   vi.stubGlobal('navigator', { platform })
   expect(chordOf({ key: 'k', code: 'KeyK', ctrlKey: true } as KeyPress)).toBe(chord)
   expect(

@@ -44,7 +44,7 @@ test.each([
   // Dvorak
   [{ key: 'k', code: 'KeyV', ctrlKey: true }, 'palette'],
   [{ key: 't', code: 'KeyK', ctrlKey: true }, null],
-])('%j is bound to %s by default', (event, action) => expect(getBoundAction(event, {})).toBe(action))
+])('maps the key event %j to the default action %s', (event, action) => expect(getBoundAction(event, {})).toBe(action))
 
 test('a rebound action responds to its new keys only', () => {
   const overrides = { yaml: ['v', 'Mod Y'], palette: [':'] }
@@ -68,7 +68,7 @@ test('hints show the overridden keys', () => {
   ])
 })
 
-test('finds conflicting shortcuts, including ranges', () => {
+test('finds conflicting shortcuts, including those bound to a range of digits', () => {
   expect(findConflict('t', 'yaml', {})?.id).toBe('tree')
   expect(findConflict('t', 'yaml', { tree: ['x'] })).toBeNull()
   expect(findConflict('Mod 3', 'yaml', {})?.description).toBe('Switch to an open context')

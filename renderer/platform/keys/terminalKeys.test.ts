@@ -16,15 +16,15 @@ const event = (overrides: Partial<KeyboardEvent>) =>
   }) as KeyboardEvent
 
 it.each([
-  ['Ctrl+K goes to the program', { key: 'k', code: 'KeyK', ctrlKey: true }, false],
-  ['Ctrl+C goes to the program', { key: 'c', code: 'KeyC', ctrlKey: true }, false],
-  ['Esc goes to the program', { key: 'Escape' }, false],
-  ['F6 goes to the program', { key: 'F6' }, false],
-  ['letters go to the program', { key: 'j' }, false],
-  ['Ctrl+Shift+Up focuses the view', { key: 'ArrowUp', ctrlKey: true, shiftKey: true }, true],
-  ['Ctrl+J toggles the dock', { key: 'j', code: 'KeyJ', ctrlKey: true }, true],
-  ['Ctrl+Shift+K opens the palette', { key: 'K', code: 'KeyK', ctrlKey: true, shiftKey: true }, true],
-  ['Ctrl+3 switches context', { key: '3', ctrlKey: true }, true],
+  ['Ctrl+K goes to the shell', { key: 'k', code: 'KeyK', ctrlKey: true }, false],
+  ['Ctrl+C goes to the shell', { key: 'c', code: 'KeyC', ctrlKey: true }, false],
+  ['Esc goes to the shell', { key: 'Escape' }, false],
+  ['F6 goes to the shell', { key: 'F6' }, false],
+  ['letters go to the shell', { key: 'j' }, false],
+  ['Ctrl+Shift+Up (focus view) goes to the app', { key: 'ArrowUp', ctrlKey: true, shiftKey: true }, true],
+  ['Ctrl+J (toggle dock) goes to the app', { key: 'j', code: 'KeyJ', ctrlKey: true }, true],
+  ['Ctrl+Shift+K (command palette) goes to the app', { key: 'K', code: 'KeyK', ctrlKey: true, shiftKey: true }, true],
+  ['Ctrl+3 (switch context) goes to the app', { key: '3', ctrlKey: true }, true],
   ['⌘ chords go to the app', { key: 'k', code: 'KeyK', metaKey: true }, true],
 ])('in a terminal: %s', (_label, key, expected) => expect(shouldBypassTerminal(event(key))).toBe(expected))
 

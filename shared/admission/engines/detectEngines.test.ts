@@ -73,7 +73,7 @@ it.each([
     'kyverno',
     'owner in API group kyverno.io',
   ],
-])('detects an engine by its most specific signature', (object, id, evidence) => {
+])('detects an engine by its most specific signature (case %#)', (object, id, evidence) => {
   expect(detect([object]).map(engine => [engine.id, engine.recognizedBy])).toEqual([[id, evidence]])
 })
 
@@ -106,7 +106,7 @@ it('reports a null count for an unreadable kind', () => {
   expect(engine?.sources).toMatchObject([{ kind: 'K8sRequiredLabels', count: null, objects: [] }])
 })
 
-it("does not mention another product in a product's description", () => {
+it("does not mention another engine in an engine's description", () => {
   const crossMentions = signatures.flatMap(({ name, purpose }) =>
     signatures
       .filter(other => other.name !== name && purpose.includes(other.name))

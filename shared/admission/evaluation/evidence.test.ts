@@ -23,7 +23,7 @@ const pod = {
   },
 }
 const variables = [
-  { name: 'all', expression: 'object.spec.containers + object.spec.?initContainers.orValue([])' },
+  { name: 'containers', expression: 'object.spec.containers + object.spec.?initContainers.orValue([])' },
   { name: 'hasTeam', expression: "'team' in object.metadata.labels" },
 ]
 
@@ -52,7 +52,7 @@ function traceEvidence(expression: string, object: { readonly kind: string } = p
 it.each([
   ["object.spec.containers.all(c, !c.image.endsWith(':latest'))", ['spec.containers.1.image']],
   ["!object.spec.containers.exists(c, c.image.endsWith(':latest'))", ['spec.containers.1.image']],
-  ["variables.all.all(c, !c.image.endsWith(':dev'))", ['spec.initContainers.0.image']],
+  ["variables.containers.all(c, !c.image.endsWith(':dev'))", ['spec.initContainers.0.image']],
   ["object.spec.containers.filter(c, c.name != 'web').all(c, c.image == '')", ['spec.containers.1.image']],
   [
     'object.spec.containers.all(c, !has(c.ports) || c.ports.all(p, p.containerPort > 1024))',

@@ -106,7 +106,7 @@ describe('serving certificates', () => {
     ['*.acme.svc', 'hook.acme.svc', true],
     ['*.svc', 'hook.acme.svc', false],
     ['acme.svc', 'hook.acme.svc', false],
-  ])('pattern %s matches %s: %s', (pattern, name, expected) => {
+  ])('matchesHostname(%j, %j) returns %s', (pattern, name, expected) => {
     expect(matchesHostname(pattern, name)).toBe(expected)
   })
 
@@ -201,7 +201,7 @@ describe('webhook status', () => {
     expect(getStatusText({ observations })).toBe(expected)
   })
 
-  it('ignores calls that may precede a change', () => {
+  it('ignores calls that may predate a configuration change', () => {
     const change = { changedAt: secondsAgo(70), isChangeObserved: true }
     const observations = [totals(7, 6), failedCall(80), interval(90, 3, 3)]
     expect(getStatusText({ ...change, observations })).toMatch(/^notVerified/)
@@ -210,7 +210,7 @@ describe('webhook status', () => {
     )
   })
 
-  it('uses events and managedFields to decide whether totals predate a change', () => {
+  it('uses only failing totals after an unobserved change, unless the last error predates it', () => {
     expect(
       getStatusText({ changedAt: secondsAgo(200), observations: [totals(7, 6), failedCall(300)] }),
     ).toMatch(/^notVerified/)
@@ -227,7 +227,7 @@ describe('webhook status', () => {
     expect(getStatusText({ observations }, duplicate, [entry, duplicate])).toMatch(/^notVerified.*same name/)
   })
 
-  it('is failing if the configuration cannot work', () => {
+  it('is failing if no endpoint is ready or the certificate has the wrong DNS name', () => {
     expect(getStatusText({ observations: [interval(90, 3, 0)] }, entryWithEndpoints([false]))).toBe(
       'failing: Service has no ready endpoints',
     )

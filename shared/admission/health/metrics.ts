@@ -56,7 +56,7 @@ export function quantile(counts: Counts, fraction: number): LatencyRange | null 
   let min = 0
   let max: number | null = null
   for (const [key, count] of Object.entries(counts)) {
-    const bound = Number(key.slice(2))
+    const bound = Number(key.slice('le'.length))
     if (Number.isNaN(bound)) continue
     if (count < total * fraction) min = Math.max(min, bound)
     else max = Math.min(max ?? bound, bound)

@@ -70,9 +70,9 @@ describe.skipIf(!hasCorpus)('manifests from public projects', () => {
     let objectCount = 0
     for (const file of listFiles()) {
       const objects = loadObjects(file)
-      const webhooks = inspectWebhooks(objects)
+      const { webhooks } = inspectWebhooks(objects)
       const configurations = objects.filter(object => object.kind.endsWith('WebhookConfiguration'))
-      expect(webhooks.webhooks.length, file).toBe(configurations.flatMap(readWebhooks).length)
+      expect(webhooks.length, file).toBe(configurations.flatMap(readWebhooks).length)
       inspectPolicies(objects)
       objectCount += objects.length
     }

@@ -184,9 +184,9 @@ describe('parameters', () => {
   }
 
   it.each([
-    ['Deny and Fail', {}, {}, 'high', 'denied, regardless of validationActions'],
-    ['Deny and Ignore', { failurePolicy: 'Ignore' }, {}, 'medium', 'skipped'],
-    ['Allow and Fail', {}, { parameterNotFoundAction: 'Allow' }, 'medium', 'allowed unchecked'],
+    ['parameterNotFoundAction Deny and failurePolicy Fail', {}, {}, 'high', 'denied, regardless of validationActions'],
+    ['parameterNotFoundAction Deny and failurePolicy Ignore', { failurePolicy: 'Ignore' }, {}, 'medium', 'skipped'],
+    ['parameterNotFoundAction Allow and failurePolicy Fail', {}, { parameterNotFoundAction: 'Allow' }, 'medium', 'allowed unchecked'],
   ])('are reported as missing with %s', (_name, spec, ref, severity, detail) => {
     const { entry, params } = resolve(spec, { name: 'limits', namespace: 'shop', ...ref })
     expect(entry?.problems[0]).toMatchObject({ id: 'parameter-missing', severity })
@@ -254,7 +254,7 @@ describe('parameters', () => {
     expect(problemIds(resolve(spec, ref).entry?.problems)).toEqual([findingId])
   })
 
-  it('are null if the binding has no paramRef', () => {
+  it('are reported as null if the binding has no paramRef', () => {
     const { bindings } = inventory({
       policyObjects: [policy('p', { paramKind })],
       bindingObjects: [binding('a', 'p')],
@@ -262,7 +262,7 @@ describe('parameters', () => {
     expect(problemIds(bindings[0]?.problems)).toEqual(['parameter-null'])
   })
 
-  it('report an unset parameterNotFoundAction', () => {
+  it('are reported as a problem if parameterNotFoundAction is unset', () => {
     const { bindings } = inventory({
       policyObjects: [policy('p', { paramKind })],
       bindingObjects: [binding('a', 'p', { paramRef: { name: 'limits', namespace: 'shop' } })],

@@ -351,7 +351,7 @@ describe('chained timeouts', () => {
   })
 })
 
-it('counts positions by phase and keeps calling order', () => {
+it('lists webhooks in call order and numbers them within each phase', () => {
   const entries = inventory([
     webhooks('Validating', 'a', { name: 'v1' }),
     webhooks('Mutating', 'b', { name: 'm2' }),

@@ -1,5 +1,6 @@
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 
+const group = 'admissionregistration.k8s.io'
 const configurationKinds = new Set([
   ...['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration'],
   ...['ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding'],
@@ -14,14 +15,13 @@ const mutatingPoliciesSince = 32
  * admission/plugin/webhook/predicates/rules.
  */
 export function getWebhookExemption({ kind }: TraceRequest, minor: number): string | null {
-  if (kind.group !== 'admissionregistration.k8s.io') return null
+  if (kind.group !== group) return null
   const isExempt =
     configurationKinds.has(kind.kind) ||
     (minor >= mutatingPoliciesSince && mutatingPolicyKinds.has(kind.kind))
   return isExempt ? `Webhooks are never called for a ${kind.kind}.` : null
 }
 
-const group = 'admissionregistration.k8s.io'
 const policyResources = [
   ...['validatingadmissionpolicies', 'validatingadmissionpolicybindings'],
   ...['mutatingadmissionpolicies', 'mutatingadmissionpolicybindings'],

@@ -166,7 +166,7 @@ describe('equivalent versions', () => {
     })
   })
 
-  it('lose to an exact match regardless of rule order', () => {
+  it('have lower priority than an exact match in a later rule', () => {
     expect(match({ rules: [hpaRule('v1'), hpaRule('v2')] }, hpa)).toMatchObject({
       isEquivalent: false,
       resource: { version: 'v2' },
@@ -378,7 +378,7 @@ describe('exemptions', () => {
     ).toBe(expected)
   })
 
-  it('exempts reviews from policies but not webhooks', () => {
+  it('exempts SelfSubjectAccessReviews from policies but not webhooks', () => {
     const review = {
       resource: { group: 'authorization.k8s.io', version: 'v1', resource: 'selfsubjectaccessreviews' },
       namespace: '',
@@ -427,7 +427,7 @@ describe('policies', () => {
     ['a', 'matched'],
     ['b', 'notMatched'],
     ['', 'notMatched'],
-  ])('with resourceNames [a] report the name "%s" as %s', (name, expected) => {
+  ])('check resourceNames: the name "%s" is %s', (name, expected) => {
     expect(matchWithConstraints({ resourceRules: [rule({ resourceNames: ['a'] })] }, { name }).type).toBe(
       expected,
     )

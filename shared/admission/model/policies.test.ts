@@ -52,7 +52,7 @@ describe('type checking', () => {
         ...withRules(rule()),
         status: { observedGeneration: 1, typeChecking: { expressionWarnings: warnings } },
       },
-      { state: 'stale', observed: 1, generation: 2 },
+      { state: 'stale', observedGeneration: 1, generation: 2 },
     ],
     ['has no result without a status', withRules(rule()), { state: 'notChecked' }],
     ['has no result with an empty status', { ...withRules(rule()), status: {} }, { state: 'notChecked' }],
@@ -169,7 +169,7 @@ describe('readPolicy', () => {
     expect(parsed.reinvocationPolicy).toEqual({ value: 'Never', isExplicit: false })
   })
 
-  it('reads paramKind of v1alpha1 as group and version', () => {
+  it('converts the group and version of a v1alpha1 paramKind to an apiVersion', () => {
     const parsed = readPolicy(
       policy({ spec: { paramKind: { group: 'rules.example.com', version: 'v1', kind: 'Limit' } } }),
     )
@@ -236,7 +236,7 @@ describe('CEL tokenizer', () => {
     ["request.operation == 'DELETE' || object.spec.x", false],
     ["'object.spec'", false],
     ['x.object.spec', false],
-  ])('detects an unguarded object access in %s: %s', (expression, expected) => {
+  ])('readsObjectUnguarded(%j) returns %s', (expression, expected) => {
     expect(readsObjectUnguarded(expression)).toBe(expected)
   })
 })

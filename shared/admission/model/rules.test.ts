@@ -27,7 +27,7 @@ describe('resource patterns', () => {
     ['*/*', 'pods', 'exec', true],
     ['pods/exec', 'pods', 'exec', true],
     ['pods/exec', 'pods', '', false],
-  ])('pattern %s matches %s/%s: %s', (pattern, resource, subresource, matches) => {
+  ])('resourceMatches(%j, %j, %j) returns %s', (pattern, resource, subresource, matches) => {
     expect(resourceMatches(pattern, resource, subresource)).toBe(matches)
   })
 
@@ -105,7 +105,7 @@ describe('describeRules', () => {
     [[rule(['pods'], { operations: ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] })], 'any operation on pods'],
     [[], ''],
     [[rule(['pods'], { operations: ['operationsValue'] })], 'operationsValue pods'],
-  ])('describes %j as "%s"', (rules, expected) => {
+  ])('summarizes rules (case %#)', (rules, expected) => {
     expect(describeRules(rules)).toBe(expected)
   })
 
@@ -149,7 +149,7 @@ it('expands patterns to served resources', () => {
 })
 
 it.each([null, 'x', 7, [null], [7], [{ operations: 'CREATE', resources: [1, 'pods'] }]])(
-  'does not throw on %j',
+  'readRules tolerates the malformed value %j',
   value => {
     expect(() => readRules(value)).not.toThrow()
   },

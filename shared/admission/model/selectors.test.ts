@@ -95,7 +95,7 @@ it.each([
   expression('not a key', 'DoesNotExist'),
   expression('a', 'NotIn', 'not a value'),
   { matchLabels: { a: '-' } },
-])('treats %j as invalid everywhere', object => {
+])('treats the selector %j as invalid when parsing, matching and formatting', object => {
   const selector = readSelector(object)
   expect(toLabelSelector(object).ok).toBe(false)
   expect(selectorMatches(selector, { a: '1' })).toBeNull()

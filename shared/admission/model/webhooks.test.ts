@@ -18,7 +18,7 @@ const mutating = (name: string, ...webhooks: unknown[]) =>
 const validating = (name: string, ...webhooks: unknown[]) =>
   configuration('ValidatingWebhookConfiguration', name, webhooks)
 
-describe('calling order', () => {
+describe('call order', () => {
   it('sorts by phase, configuration name and list position', () => {
     const webhooks = [
       validating('a', { name: 'v' }),
@@ -100,7 +100,7 @@ describe('clientConfig', () => {
 })
 
 it.each([null, 'x', [null], [7], [{ clientConfig: [], rules: {}, namespaceSelector: [] }]])(
-  'does not throw on webhooks %j',
+  'does not throw if the webhooks field is %j',
   webhooks => {
     expect(() => readWebhooks(configuration('MutatingWebhookConfiguration', 'm', webhooks))).not.toThrow()
   },

@@ -47,13 +47,13 @@ function traceV2Create(storageVersion: string, clientConfig: object) {
 it.each([
   ['a ready Service', service],
   ['a URL', { url: 'https://convert.example.com/' }],
-])('is Unknown if the request needs a conversion webhook with %s', (_name, clientConfig) => {
+])('returns an unknown verdict if the request needs a conversion webhook at %s', (_name, clientConfig) => {
   expect(traceV2Create('v1', clientConfig)).toMatchObject({
     verdict: 'unknown',
     steps: [{ name: 'things.example.com', outcome: 'called', certainty: 'unknown' }],
   })
 })
 
-it('allows the same request in the storage version', () => {
+it('skips conversion for a request in the storage version', () => {
   expect(traceV2Create('v2', service)).toEqual({ verdict: 'allowed', steps: [] })
 })

@@ -26,14 +26,14 @@ const asFluxError = (text: string): string => `Deployment/shop/web dry-run faile
 
 /** The Argo CD and Flux formats are approximations, not recorded output. */
 const wrappers: Readonly<Record<string, (text: string) => string>> = {
-  'a narrow terminal': text => wrap(text, 17),
-  'colors and a frame': text => `\x1b[31m│\x1b[0m ${text.replaceAll(' ', '\r\n│ ')}`,
-  'a log prefix': text => wrap(text, 40).replace(/^/gm, 'deploy-1  | '),
+  'hard-wrapped terminal output': text => wrap(text, 17),
+  'colored output with a border': text => `\x1b[31m│\x1b[0m ${text.replaceAll(' ', '\r\n│ ')}`,
+  'prefixed log lines': text => wrap(text, 40).replace(/^/gm, 'deploy-1  | '),
   JSON: goJson,
-  'JSON inside JSON': text => goJson(goJson(text)),
+  'double-encoded JSON': text => goJson(goJson(text)),
   'folded YAML': text => `message: '${text.replaceAll("'", "''").replaceAll(': ', ':\n    ')}'`,
-  'imitated Argo CD': text => `one or more objects failed to apply, reason: ${text} (retried 5 times).`,
-  'imitated Flux': asFluxError,
+  'an Argo CD-style error': text => `one or more objects failed to apply, reason: ${text} (retried 5 times).`,
+  'a Flux-style error': asFluxError,
 }
 
 const policyWith = (spec: object) => ({
@@ -65,7 +65,7 @@ const matchedPaths = (message: string): readonly string[] =>
   matchRules(policy, message).map(({ path }) => path)
 
 describe('findDenials', () => {
-  it.each(Object.entries(wrappers))('agrees with attributeDenial after wrapping by %s', (_, wrapper) => {
+  it.each(Object.entries(wrappers))('attributes a denial embedded in %s', (_, wrapper) => {
     for (const message of messages)
       expect(findDenials(wrapper(message)).map(({ attribution }) => attribution)).toEqual([
         attributeDenial(message, 403),
@@ -101,11 +101,11 @@ describe('findDenials', () => {
   })
 
   it.each([
-    [asFluxError(quotaDenial), 'shop'],
-    [`$ kubectl -n blog run a\n${quotaDenial}`, 'blog'],
-    [`Name: "a", Namespace: "data"\nfor: "a.yaml": ${quotaDenial}`, 'data'],
-    [quotaDenial, ''],
-  ])('reads the namespace of %s', (text, namespace) => {
+    ['reads the namespace from a Flux error', asFluxError(quotaDenial), 'shop'],
+    ['reads the namespace from a kubectl command', `$ kubectl -n blog run a\n${quotaDenial}`, 'blog'],
+    ['reads the namespace from a kubectl apply error', `Name: "a", Namespace: "data"\nfor: "a.yaml": ${quotaDenial}`, 'data'],
+    ['returns an empty namespace if the text has none', quotaDenial, ''],
+  ])('%s', (_, text, namespace) => {
     expect(findDenials(text)[0]?.namespace).toBe(namespace)
   })
 

@@ -50,9 +50,9 @@ test('keeps the response unknown unless every policy is loaded and evaluated', (
   expect(trace([webhook('/vpol/a/missing'), passingPolicy]).verdict).toBe('unknown')
   expect(trace([webhook('/validate/fail'), passingPolicy]).verdict).toBe('unknown')
   expect(trace([webhook('/vpol/a'), passingPolicy], { ValidatingPolicy: forbidden }).verdict).toBe('unknown')
-  const remote = trace([webhook('/vpol/a'), validatingPolicy('a', "http.Get('https://example.com').ok")])
-  expect(remote.verdict).toBe('unknown')
-  expect(webhookStep(remote)?.children?.[0]?.reason).toContain('dry run')
+  const httpTrace = trace([webhook('/vpol/a'), validatingPolicy('a', "http.Get('https://example.com').ok")])
+  expect(httpTrace.verdict).toBe('unknown')
+  expect(webhookStep(httpTrace)?.children?.[0]?.reason).toContain('dry run')
 })
 
 test('does not count an unevaluated warning rule as checked', () => {
@@ -71,7 +71,7 @@ test('prefers a prediction to an assumed response', () => {
   expect(traceRequest(createRequest(), withAssumedResponse).verdict).toBe('denied')
 })
 
-test('fails the call if the backend is down', () => {
+test('fails the call if the webhook Service does not exist', () => {
   const service = { namespace: 'kyverno', name: 'kyverno-svc', path: '/vpol/a' }
   const result = trace([webhook('', { service }), validatingPolicy('a', 'true')])
   expect(result.status).toMatchObject({ code: 500, message: expect.stringContaining('not found') })

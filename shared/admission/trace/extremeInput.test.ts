@@ -128,7 +128,7 @@ describe('very large input', () => {
 
   it.each([
     [
-      'variables that double',
+      'exponentially growing lists',
       times(40, index => ({
         name: `v${index}`,
         expression: index === 0 ? '[1,2,3]' : `variables.v${index - 1} + variables.v${index - 1}`,
@@ -136,7 +136,7 @@ describe('very large input', () => {
       'variables.v39.size() > 0',
     ],
     [
-      'strings that double',
+      'exponentially growing strings',
       times(40, index => ({
         name: `v${index}`,
         expression: index === 0 ? "'abc'" : `variables.v${index - 1} + variables.v${index - 1}`,
@@ -144,7 +144,7 @@ describe('very large input', () => {
       'variables.v39.size() > 0',
     ],
     [
-      'variables in loops',
+      'nested loops over a variable',
       [{ name: 'v', expression: '[1, 2, 3, 4, 5, 6, 7, 8, 9]' }],
       `${times(9, index => `variables.v.all(x${index}, `).join('')}true${')'.repeat(9)}`,
     ],
@@ -155,7 +155,7 @@ describe('very large input', () => {
     expect(result.steps.find(({ outcome }) => outcome === 'denied')).toMatchObject({ name: 'p' })
   })
 
-  it('matches a backtracking-prone pattern in time', () => {
+  it('evaluates a regular expression without catastrophic backtracking', () => {
     const result = timedTrace(
       'pattern',
       denyPolicy('!object.data.a.matches("^(([a-z])+.)+[A-Z]([a-z])+$")'),
@@ -181,7 +181,7 @@ describe('deeply nested input', () => {
   const depth = 10_000
 
   it.each([
-    ['brackets', `${'('.repeat(depth)}true${')'.repeat(depth)}`],
+    ['parentheses', `${'('.repeat(depth)}true${')'.repeat(depth)}`],
     ['lists', `${'['.repeat(depth)}1${']'.repeat(depth)} == []`],
     ['negations', `${'!'.repeat(depth)}true`],
     ['conditionals', `${'true ? '.repeat(depth)}true${' : true'.repeat(depth)}`],
@@ -194,9 +194,9 @@ describe('deeply nested input', () => {
   })
 
   it.each([
-    ['of objects', nested(depth, a => ({ a }))],
-    ['of lists', nested(depth, a => [a])],
-  ])('handles deep nesting %s', (name, data) => {
+    ['objects', nested(depth, a => ({ a }))],
+    ['lists', nested(depth, a => [a])],
+  ])('handles deeply nested %s', (name, data) => {
     const objects = [
       ...denyPolicy('object == oldObject || object.data != dyn([])'),
       mutatingPolicy('m', '[JSONPatch{op: "add", path: "/data/z", value: object.data}]'),
@@ -207,8 +207,8 @@ describe('deeply nested input', () => {
   })
 
   it.each([
-    ['a value', [{ op: 'add', path: '/data/z', value: nested(depth, a => ({ a })) }]],
-    ['a path', [{ op: 'add', path: '/a'.repeat(depth), value: 1 }]],
+    ['a deeply nested value', [{ op: 'add', path: '/data/z', value: nested(depth, a => ({ a })) }]],
+    ['a very long path', [{ op: 'add', path: '/a'.repeat(depth), value: 1 }]],
     ['many copies', times(60, () => ({ op: 'copy', from: '/data', path: '/data/z' }))],
     [
       'many operations',
@@ -232,7 +232,7 @@ describe('deeply nested input', () => {
         { op: 'add', path: '/constructor/prototype/polluted', value: 'x' },
       ],
     ],
-  ])('handles an extreme webhook patch: %s', (name, patch) => {
+  ])('handles a webhook patch with %s', (name, patch) => {
     const result = timedTrace(
       `patch of ${name}`,
       [webhooks('Mutating', 'w', { name: 'h' })],

@@ -47,7 +47,7 @@ describe('mutations', () => {
     const [step] = result.steps.filter(item => item.phase === 'mutatingPolicy')
     expect(step).toMatchObject({ outcome: 'mutated', binding: 'p-b', round: 0 })
     expect(result.objects[step?.change?.after ?? 0]).toMatchObject({ metadata: { labels: { x: '1' } } })
-    expect(result.objects[step?.change?.before ?? 9]).toMatchObject({ metadata: { labels: { app: 'x' } } })
+    expect(result.objects[step?.change?.before ?? -1]).toMatchObject({ metadata: { labels: { app: 'x' } } })
   })
 
   it('sees the result of earlier mutations in the policy', () => {
@@ -92,7 +92,7 @@ describe('mutations', () => {
     ["{'b': duration('1s')}", '.data.b: expected map, got &{1s}'],
     ["'a,b'.split(',')", '.data: expected map, got &{[a b]}'],
     ['{1: 2}', 'invalid return type: *dynamic.ObjectVal'],
-  ])('rejects the non-JSON data %s with %s', (data, message) => {
+  ])('rejects the non-JSON data %s with the message %j', (data, message) => {
     const mutations = [
       { patchType: 'ApplyConfiguration', applyConfiguration: { expression: `Object{data: ${data}}` } },
     ]
@@ -211,7 +211,7 @@ describe('reinvocation', () => {
   it.each([
     ['IfNeeded', 'xxx'],
     ['Never', 'xx'],
-  ])('a single policy with %s produces %s', (reinvocationPolicy, app) => {
+  ])('with reinvocationPolicy %s, a policy that appends "x" sets the label to %j', (reinvocationPolicy, app) => {
     expect(labelsOf(trace([mutatingPolicy('p', append, { reinvocationPolicy })]))).toEqual({ app })
   })
 
@@ -237,7 +237,7 @@ describe('reinvocation', () => {
 })
 
 describe('an equivalent version', () => {
-  it('always fails to convert for a built-in kind', () => {
+  it('fails to convert a built-in kind', () => {
     const hpa = { group: 'autoscaling', version: 'v2' }
     const object = json({
       apiVersion: 'autoscaling/v2',
@@ -254,7 +254,7 @@ describe('an equivalent version', () => {
       resourceRules: [rule({ apiGroups: ['autoscaling'], resources: ['horizontalpodautoscalers'] })],
     }
     const result = trace([mutatingPolicy('p', addLabel('x'), { matchConstraints })], request)
-    expect(result.status?.code ?? result.steps.filter(item => item.outcome === 'unknown')).toBe(403)
+    expect(result.status?.code).toBe(403)
     expect(result.status?.message).toContain(
       'converting (v1.HorizontalPodAutoscaler) to (v2.HorizontalPodAutoscaler): unknown conversion',
     )

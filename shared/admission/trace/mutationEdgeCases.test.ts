@@ -99,7 +99,7 @@ it('applies only the defaults of the webhook’s matched version after a patch',
   expect(result.objects.at(-1)).not.toHaveProperty('unknown')
 })
 
-it('shows submitted labels to a status mutation but does not store them', () => {
+it('lets a status mutation read the submitted labels, but does not store them', () => {
   const expression = "[JSONPatch{op: 'add', path: '/status/tier', value: object.metadata.labels.tier}]"
   const result = trace(
     [

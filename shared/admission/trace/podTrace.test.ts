@@ -51,7 +51,7 @@ function trace(objects: readonly KubeObject[], overrides: Partial<TraceRequest> 
   )
 }
 
-it('traces the Pod as the controller', () => {
+it('traces the Pod as a separate request by the ReplicaSet controller', () => {
   const isController =
     "request.userInfo.username == 'system:serviceaccount:kube-system:replicaset-controller'"
   expect(trace(podPolicy(isController)).pods?.verdict).toBe('allowed')
@@ -66,7 +66,7 @@ it('builds the Pod from the mutated template', () => {
   expect(trace([...requireTeamPolicy, addTeamPolicy, mutatingBinding('team')]).pods?.verdict).toBe('allowed')
 })
 
-it('has no definite Pod verdict while a webhook may change a new template', () => {
+it('reports an unknown Pod verdict if a webhook may mutate the template, unless the template is unchanged', () => {
   const webhook = webhooks('Mutating', 'm', { rules: deploymentRules })
   expect(trace([webhook]).pods?.verdict).toBe('unknown')
   const { verdict, pods } = trace([...requireTeamPolicy, webhook])
@@ -95,7 +95,7 @@ it('does not trace a Pod for a denied workload, a deletion or a subresource', ()
   ).toBeUndefined()
 })
 
-it('reports a kind as unmodeled until a dry run has validated it', () => {
+it('reports a kind without local validation rules, unless a dry run has validated the object', () => {
   const step = {
     phase: 'schema',
     kind: 'Lease',

@@ -32,7 +32,7 @@ describe('findPossibleDenial', () => {
     [{ left: '"a"', operator: '==', right: '"b"' }, '"a" ≠ "b"'],
     [{ left: '1'.repeat(25), operator: '<', right: '2' }, null],
     [undefined, null],
-  ])('shows the values of %j', (comparison, values) => {
+  ])('formats the failed comparison %j as %j', (comparison, values) => {
     expect(findDenial(webhook, denial(comparison))).toMatchObject({ values, mutators: ['w.x'] })
   })
 

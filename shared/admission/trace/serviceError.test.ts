@@ -37,7 +37,7 @@ describe('a webhook backed by a Service', () => {
   it.each<[string, readonly KubeObject[], string]>([
     ['that does not exist', [], 'service "s" not found'],
     ['without the port', [service({ ports: [{ port: 8443 }] })], 'no service port 443 found for service "s"'],
-    ['without slices', [service()], 'no endpoints available for service "s"'],
+    ['without EndpointSlices', [service()], 'no endpoints available for service "s"'],
     ['without a ready endpoint', [service(), slice(false)], 'no endpoints available for service "s"'],
   ])('predicts a failure for a Service %s', (_name, objects, detail) => {
     const result = trace({ objects })
@@ -60,20 +60,20 @@ describe('a webhook backed by a Service', () => {
       { objects: [service({ type: 'ExternalName', externalName: 'x.example.com', ports: [{ port: 443 }] })] },
     ],
     [
-      'slices are unreadable',
+      'EndpointSlices are unreadable',
       { objects: [service()], lists: { EndpointSlice: { state: 'unreadable', error } } },
     ],
-    ['slices are loading', { objects: [service()], lists: { EndpointSlice: { state: 'loading' } } }],
-    ['slices are not served', { objects: [service()], lists: { EndpointSlice: { state: 'notServed' } } }],
+    ['EndpointSlices are loading', { objects: [service()], lists: { EndpointSlice: { state: 'loading' } } }],
+    ['EndpointSlices are not served', { objects: [service()], lists: { EndpointSlice: { state: 'notServed' } } }],
     [
-      'slices are partially loaded',
+      'EndpointSlices are partially loaded',
       {
         objects: [service()],
         lists: { EndpointSlice: { state: 'known', items: [], staleSince: null, partial: error } },
       },
     ],
     ['Services are unreadable', { objects: [], lists: { Service: { state: 'unreadable', error } } }],
-  ])('is unknown if %s', (_name, scenario) => {
+  ])('has an unknown result if %s', (_name, scenario) => {
     const result = trace(scenario)
     expect(findWebhookStep(result)).toMatchObject({ outcome: 'called', certainty: 'unknown' })
     expect(result.gaps).toEqual([])

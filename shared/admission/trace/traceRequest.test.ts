@@ -45,7 +45,7 @@ describe('the verdict', () => {
     expect(trace(denyingPolicy, {}, { lists }).verdict).toBe('incomplete')
   })
 
-  it('is denied if the gap comes after the denial', () => {
+  it('is denied if the unreadable objects only affect steps after the denial', () => {
     const lists = { ValidatingWebhookConfiguration: { state: 'unreadable', error } } as const
     const denyingPolicy = [policy('p', { validations: [{ expression: 'false' }] }), binding('p')]
     expect(trace(denyingPolicy, {}, { lists }).verdict).toBe('denied')
@@ -134,7 +134,7 @@ describe('between the mutating and the validating chain', () => {
   })
 })
 
-describe('kinds', () => {
+describe('kind-specific validation', () => {
   const metrics = {
     resource: { group: 'metrics.example.com', version: 'v1', resource: 'samples' },
     kind: { group: 'metrics.example.com', version: 'v1', kind: 'Sample' },

@@ -55,7 +55,7 @@ describe('uncertain denials', () => {
   })
 })
 
-describe('mismatches after an unknown mutation', () => {
+describe('a non-matching step after an unknown mutation', () => {
   const selector = { matchLabels: { added: 'yes' } }
 
   it.each<[string, readonly KubeObject[]]>([
@@ -80,7 +80,7 @@ describe('mismatches after an unknown mutation', () => {
       'the object selector of a binding',
       [policy('later'), binding('later', { matchResources: { objectSelector: selector } })],
     ],
-  ])('is uncertain for %s', (_name, objects) => {
+  ])('is uncertain if it depends on %s', (_name, objects) => {
     expect(findStep(trace(objects), 'later')?.certainty).toBe('predicted')
     const step = findStep(trace([unknownMutator, ...objects]), 'later')
     expect(step?.certainty).toBe('unknown')

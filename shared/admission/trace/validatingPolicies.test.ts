@@ -86,13 +86,13 @@ describe('validation results', () => {
   it.each([
     ["'ok'", 'ok'],
     ["'  ok '", 'ok'],
-    ["'a\\nb'", 'm'],
-    ["'  '", 'm'],
-    ['string(object.data.none)', 'm'],
-    [`'${'x'.repeat(5121)}'`, 'm'],
-    ["string(authorizer.path('/x').check('get').allowed())", 'm'],
+    ["'a\\nb'", 'fallback'],
+    ["'  '", 'fallback'],
+    ['string(object.data.missing)', 'fallback'],
+    [`'${'x'.repeat(5121)}'`, 'fallback'],
+    ["string(authorizer.path('/x').check('get').allowed())", 'fallback'],
   ])('uses messageExpression only if it yields a valid message (case %#)', (messageExpression, message) => {
-    expect(tracePolicy(validationSpec({ expression: 'false', message: ' m ', messageExpression }))[2]).toBe(
+    expect(tracePolicy(validationSpec({ expression: 'false', message: ' fallback ', messageExpression }))[2]).toBe(
       denialMessage(message),
     )
   })
@@ -102,24 +102,24 @@ describe('validation results', () => {
       variables: [{ name: 'isAllowed', expression: "authorizer.path('/x').check('get').allowed()" }],
       ...validationSpec({
         expression: 'false',
-        message: 'm',
+        message: 'fallback',
         messageExpression: 'string(variables.isAllowed)',
       }),
     }
-    expect(tracePolicy(spec)[2]).toBe(denialMessage('m'))
+    expect(tracePolicy(spec)[2]).toBe(denialMessage('fallback'))
   })
 })
 
-const error = 'expression \'object.data.none == "x"\' resulted in error: no such key: none'
-const failingExpression = 'object.data.none == "x"'
+const missingKeyMessage = 'expression \'object.data.missing == "x"\' resulted in error: no such key: missing'
+const failingExpression = 'object.data.missing == "x"'
 
 describe('failurePolicy and actions', () => {
   it.each([
-    ['Fail', ['Deny'], ['denied', 422, denialMessage(error)]],
+    ['Fail', ['Deny'], ['denied', 422, denialMessage(missingKeyMessage)]],
     [
       'Fail',
       ['Warn'],
-      ['allowed', 0, `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'p-b': ${error}`],
+      ['allowed', 0, `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'p-b': ${missingKeyMessage}`],
     ],
     ['Ignore', ['Deny'], ['allowed', 0, '']],
   ])(
@@ -187,7 +187,7 @@ describe('match conditions', () => {
     expect(tracePolicy(spec, { validationActions: ['Warn'] })).toEqual([
       'allowed',
       0,
-      `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'p-b': ${error}`,
+      `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'p-b': ${missingKeyMessage}`,
     ])
   })
 
@@ -256,7 +256,7 @@ describe('parameters', () => {
       'allowed',
     ],
     [
-      'allows missing parameters under Allow',
+      'allows missing parameters if parameterNotFoundAction is Allow',
       validationSpec('false', withParamKind),
       { paramRef: { name: 'none', parameterNotFoundAction: 'Allow' } },
       'allowed',
@@ -273,7 +273,7 @@ describe('parameters', () => {
   it.each([
     ['Fail', ['denied', 422, paramsNotFoundMessage]],
     ['Ignore', ['allowed', 0, '']],
-  ])('handles missing parameters under %s regardless of validationActions', (failurePolicy, expected) => {
+  ])('handles missing parameters with failurePolicy %s regardless of validationActions', (failurePolicy, expected) => {
     expect(
       tracePolicy(validationSpec('true', { ...withParamKind, failurePolicy }), {
         ...paramRef({ name: 'none' }),
@@ -302,8 +302,8 @@ describe('parameters', () => {
       'paramRef.name and paramRef.selector are mutually exclusive',
     ],
     ['an empty paramRef', withParamKind, paramRef({}), 'one of name or selector must be provided'],
-  ])('reports %s as a configuration error', (_rule, kind, bindingConfig, message) => {
-    const [verdict, code, text] = tracePolicy(validationSpec('true', kind), bindingConfig)
+  ])('reports %s as a configuration error', (_rule, specOverrides, bindingConfig, message) => {
+    const [verdict, code, text] = tracePolicy(validationSpec('true', specOverrides), bindingConfig)
     expect([verdict, code]).toEqual(['denied', 422])
     expect(text).toContain(message)
   })
@@ -354,25 +354,24 @@ describe('audit annotations', () => {
   })
 
   it('joins the distinct values from several parameters', () => {
-    const spec = annotationSpec('params.data.x', withParamKind)
-    const bindingConfig = binding('p', paramRef({ selector: {} }))
+    const spec = annotationSpec('string(params.data.x)', withParamKind)
+    const policyBinding = binding('p', paramRef({ selector: {} }))
     const params = [
       configMap('one', 'shop', {}, { x: '1' }),
       configMap('two', 'shop', {}, { x: '2' }),
       configMap('three', 'shop', {}, { x: '1' }),
     ]
-    const stringSpec = { ...spec, auditAnnotations: [{ key: 'k', valueExpression: 'string(params.data.x)' }] }
-    expect(trace([policy('p', stringSpec), bindingConfig, ...params]).auditAnnotations['p/k']).toBe('1, 2')
+    expect(trace([policy('p', spec), policyBinding, ...params]).auditAnnotations['p/k']).toBe('1, 2')
   })
 
   it.each([
     ['Fail', 'denied'],
     ['Ignore', 'allowed'],
   ])(
-    'after an error under %s, the request is %s regardless of validationActions',
+    'after an error with failurePolicy %s, the request is %s regardless of validationActions',
     (failurePolicy, verdict) => {
       expect(
-        tracePolicy(annotationSpec('string(object.data.none)', { failurePolicy }), {
+        tracePolicy(annotationSpec('string(object.data.missing)', { failurePolicy }), {
           validationActions: ['Audit'],
         })[0],
       ).toBe(verdict)

@@ -73,7 +73,7 @@ describe('call failures', () => {
   const text =
     'Internal error occurred: failed calling webhook "a": failed to call webhook: Post "https://x": connection refused'
 
-  it.each(['Mutating', 'Validating'] as const)('ends the request under Fail (%s)', kind => {
+  it.each(['Mutating', 'Validating'] as const)('denies the request if a %s webhook with failurePolicy Fail is unreachable', kind => {
     const result = trace([webhooks(kind, 'w', hookNamed('a'))], { a: unreachable })
     expect([result.verdict, result.status]).toMatchObject([
       'denied',
@@ -81,7 +81,7 @@ describe('call failures', () => {
     ])
   })
 
-  it('indexes failed-open annotations among all mutating but only matching validating webhooks', () => {
+  it('counts unmatched webhooks in the failed-open annotation index only for mutating webhooks', () => {
     const unmatched = hookNamed('b', { rules: [] })
     const failOpen = hookNamed('a', { failurePolicy: 'Ignore' })
     const mutating = trace([webhooks('Mutating', 'w', unmatched, failOpen)], { a: unreachable })
@@ -116,7 +116,7 @@ describe('match conditions', () => {
     [['true', failingExpression], 'Fail', [], 'denied'],
     [['true', failingExpression], 'Ignore', [], 'allowed'],
   ])(
-    'with conditions %j and failurePolicy %s, calls %j and the request is %s',
+    'evaluates conditions %j with failurePolicy %s',
     (expressions, failurePolicy, calls, verdict) => {
       const matchConditions = expressions.map((expression, index) => ({ name: `c${index}`, expression }))
       const result = trace(
@@ -135,7 +135,7 @@ describe('match conditions', () => {
     },
   )
 
-  it('a validating webhook’s condition error rejects before any webhook is called', () => {
+  it('rejects the request before calling any validating webhook if a condition has an error', () => {
     const matchConditions = [{ name: 'c', expression: failingExpression }]
     const result = trace([webhooks('Validating', 'w', hookNamed('a'), hookNamed('b', { matchConditions }))], {
       a: allow,
@@ -195,10 +195,10 @@ describe('patches', () => {
   })
 
   it.each([
-    ['fail the request if undecodable under Fail', { text: 'x' }, 'Fail', 500],
-    ['are ignored if undecodable under Ignore', { text: 'x' }, 'Ignore', 0],
+    ['fail the request if undecodable with failurePolicy Fail', { text: 'x' }, 'Fail', 500],
+    ['are ignored if undecodable with failurePolicy Ignore', { text: 'x' }, 'Ignore', 0],
     [
-      'fail the request if they cannot be applied, even under Ignore',
+      'fail the request if they cannot be applied, even with failurePolicy Ignore',
       [{ op: 'remove', path: '/metadata/labels/none' }],
       'Ignore',
       500,
@@ -250,7 +250,7 @@ describe('reinvocation', () => {
       ['a 0', 'b 0'],
     ],
     [
-      'does not call new webhooks in the second pass',
+      'does not call new webhooks in the second round',
       [
         hookNamed('a', {
           ...ifNeeded,
@@ -262,7 +262,7 @@ describe('reinvocation', () => {
       ['b 0'],
     ],
     [
-      'never runs a third pass',
+      'never runs a third round',
       [hookNamed('a', ifNeeded), hookNamed('b', ifNeeded)],
       { a: patchResponse({ op: 'replace', path: '/data/a', value: '2' }), b: patchResponse(addLabel('x')) },
       ['a 0', 'b 0', 'a 1'],
@@ -304,10 +304,10 @@ describe('unknown responses', () => {
       webhooks('Mutating', 'm', slowHook('a', 12), slowHook('b', 12)),
       webhooks('Validating', 'v', slowHook('c', 10), slowHook('d', 11), slowHook('e', 12)),
     ])
-    const matchingSteps = result.steps.filter(({ branches = [] }) =>
+    const timeoutSteps = result.steps.filter(({ branches = [] }) =>
       branches.some(({ then }) => then.includes('504')),
     )
-    expect(matchingSteps.map(({ webhook }) => webhook)).toEqual(['d', 'e'])
+    expect(timeoutSteps.map(({ webhook }) => webhook)).toEqual(['d', 'e'])
   })
 
   it('makes only content-dependent steps uncertain', () => {
@@ -329,7 +329,7 @@ describe('unknown responses', () => {
     )
   })
 
-  it('still reports a certain denial by another webhook', () => {
+  it('still reports a definite denial by another webhook', () => {
     const b: WebhookResponse = { type: 'answered', allowed: false }
     expect(trace([webhooks('Validating', 'w', hookNamed('a'), hookNamed('b'))], { b }).verdict).toBe('denied')
   })

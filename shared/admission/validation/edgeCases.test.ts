@@ -100,7 +100,7 @@ describe('policy validation', () => {
       { validations: [{ expression: ' ' }] },
       'spec.validations[0].expression: Required value: expression is not specified',
     ],
-  ])('rejects %j', (spec, text) => {
+  ])('rejects the policy spec %j', (spec, text) => {
     expect(
       validate('ValidatingAdmissionPolicy', { metadata: { name: 'p' }, spec: { ...constraints, ...spec } }),
     ).toEqual([text])

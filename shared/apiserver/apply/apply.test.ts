@@ -41,7 +41,7 @@ it('owns the applied fields on create, except the name', () => {
   ])
 })
 
-it('removes a dropped field unless another manager owns it', () => {
+it('removes an omitted field unless another manager owns it', () => {
   const live = apply(null, { a: '1', b: '2' }).object
   expect(apply(live, { a: '1' }).object).toMatchObject({ metadata: { name: 'x' }, data: { a: '1' } })
   const coOwnedObject = apply(live, { b: '2' }, 'other').object
@@ -78,7 +78,7 @@ it('takes ownership of the fields that an update changes', () => {
   ])
 })
 
-it('removes a dropped field after migration from client-side apply', () => {
+it('removes an omitted field after migration from client-side apply', () => {
   const live = predictUpdate({
     live: null,
     shape,
@@ -94,7 +94,7 @@ it('removes a dropped field after migration from client-side apply', () => {
   expect(migrateToServerSide(migrated, migration)).toBe(migrated)
 })
 
-it('keeps a released field when it is omitted', () => {
+it('keeps an omitted field after the manager gives up ownership of it', () => {
   const live = releaseFields(apply(null, { a: '1', b: '2' }).object, 'deployer', [['data', 'b']])
   expect(apply(live, { a: '1' }).object.data).toEqual({ a: '1', b: '2' })
   expect(releaseFields(live, 'deployer', [['data', 'b']])).toBe(live)

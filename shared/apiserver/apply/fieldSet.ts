@@ -127,13 +127,13 @@ export class FieldSetBuilder {
 
   add([element, ...rest]: FieldPath): void {
     if (element === undefined) return
-    const node = this.children(element)
+    const node = this.child(element)
     if (rest.length === 0) node.isMember = true
     else node.children.add(rest)
   }
 
   /** Returns the child node, creating it if needed. */
-  children(element: PathElement): { isMember: boolean; readonly children: FieldSetBuilder } {
+  child(element: PathElement): { isMember: boolean; readonly children: FieldSetBuilder } {
     const key = elementKey(element)
     const existing = this.#nodes.get(key)
     if (existing !== undefined) return existing

@@ -54,7 +54,7 @@ function collectFields(value: unknown, shape: Shape, builder: FieldSetBuilder): 
     const items = indexListItems(value, shape)
     if (items === null) return true
     for (const item of items.values()) {
-      const node = builder.children(item.element)
+      const node = builder.child(item.element)
       node.isMember = true
       collectFields(item.value, shape.item(), node.children)
     }
@@ -63,7 +63,7 @@ function collectFields(value: unknown, shape: Shape, builder: FieldSetBuilder): 
   if (!isGranularMap(value, shape)) return true
   for (const [name, field] of Object.entries(value)) {
     if (field === undefined) continue
-    const node = builder.children(name)
+    const node = builder.child(name)
     const isLeaf = collectFields(field, shape.field(name), node.children)
     const isEmpty = isMapping(field) && Object.keys(field).length === 0
     if (isLeaf || isEmpty || field === null || !shape.hasField(name)) node.isMember = true

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { validateCrd } from './problems.ts'
 
+/** Kubernetes 1.36. */
+const minorVersion = 36
+
 const schemaWith = (rule: object, type: object = { type: 'integer' }) => ({
   type: 'object',
   properties: {
@@ -13,15 +16,15 @@ const crd = (...schemas: readonly object[]) => ({
   },
 })
 const invalidFields = (object: Readonly<Record<string, unknown>>) =>
-  validateCrd(object, 36).map(({ field }) => field)
+  validateCrd(object, minorVersion).map(({ field }) => field)
 
 describe('CRD validation rules', () => {
   it('accepts rules that compile', () => {
-    expect(validateCrd(crd(schemaWith({ rule: 'self > 1' })), 36)).toEqual([])
+    expect(validateCrd(crd(schemaWith({ rule: 'self > 1' })), minorVersion)).toEqual([])
   })
 
-  it("rejects rules that do not compile with the API server's message", () => {
-    const [problem] = validateCrd(crd(schemaWith({ rule: 'self == null' })), 36)
+  it("reports the API server's message for a rule that does not compile", () => {
+    const [problem] = validateCrd(crd(schemaWith({ rule: 'self == null' })), minorVersion)
     expect(problem?.message).toBe(
       'spec.validation.openAPIV3Schema.properties[spec].properties[x].x-kubernetes-validations[0].rule: Invalid value: {"Rule":"self == null","Message":"","MessageExpression":"","Reason":null,"FieldPath":"","OptionalOldSelf":null}: compilation failed: ERROR: <input>:1:6: found no matching overload for \'_==_\' applied to \'(int, null)\'\n | self == null\n | .....^',
     )
@@ -53,14 +56,14 @@ describe('CRD validation rules', () => {
 
   it.each([{}, { spec: null }, { spec: { versions: [null, 1, { schema: [] }] } }])(
     'does not throw on the malformed CRD %j',
-    object => expect(validateCrd(object, 36)).toEqual([]),
+    object => expect(validateCrd(object, minorVersion)).toEqual([]),
   )
 })
 
 it('requires the CRD name to be plural.group', () => {
   const spec = { group: 'example.com', names: { plural: 'things' } }
   const getMessages = (name: string) =>
-    validateCrd({ metadata: { name }, spec }, 36).map(({ message }) => message)
+    validateCrd({ metadata: { name }, spec }, minorVersion).map(({ message }) => message)
   expect(getMessages('things.example.com')).toEqual([])
   expect(getMessages('other.example.com')).toEqual([
     'metadata.name: Invalid value: "other.example.com": must be spec.names.plural+"."+spec.group',
@@ -69,7 +72,7 @@ it('requires the CRD name to be plural.group', () => {
 
 it('rejects an unsupported reason', () => {
   const invalid = crd(schemaWith({ rule: 'self > 1', reason: 'Because' }))
-  expect(validateCrd(invalid, 36).map(({ message }) => message)).toEqual([
+  expect(validateCrd(invalid, minorVersion).map(({ message }) => message)).toEqual([
     'spec.validation.openAPIV3Schema.properties[spec].properties[x].x-kubernetes-validations[0].reason: Unsupported value: "Because": supported values: "FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired"',
   ])
 })

@@ -12,7 +12,7 @@ const decode = (gvk: ReturnType<typeof kind>, object: object) =>
   JSON.parse(JSON.stringify(withDefaults(gvk, object as JsonObject).object))
 
 describe('withDefaults', () => {
-  it('applies defaults and emits non-pointer structs', () => {
+  it('applies defaults and includes empty non-pointer structs, as Go does', () => {
     const spec = { selector: {}, template: { spec: { containers: [{ name: 'a', image: 'nginx' }] } } }
     expect(decode(deployment, { metadata: { name: 'web' }, spec })).toEqual({
       kind: 'Deployment',
@@ -56,7 +56,8 @@ describe('withDefaults', () => {
     })
     expect(metadata).toEqual({})
     expect(spec).toMatchObject({ replicas: 0, strategy: { type: 'Recreate' }, selector: null })
-    expect(Object.keys(spec)).not.toEqual(expect.arrayContaining(['paused']))
+    expect(spec).not.toHaveProperty('paused')
+    expect(spec).not.toHaveProperty('unknownField')
     expect(spec.strategy).toEqual({ type: 'Recreate' })
   })
 
@@ -181,7 +182,7 @@ it('reports assumptions for unset fields whose defaults depend on the clock or a
   ])
 })
 
-describe('rules', () => {
+describe('defaulting rules', () => {
   it('refer only to existing structs and fields', () => {
     for (const [name, { overrides = [] }] of rules) {
       const fields = getStruct(name).fields.map(field => field.name)

@@ -30,11 +30,11 @@ it.each([
   ['1ki', null],
   ['abc', null],
   ['1e', null],
-])('canonicalizes %s', (text, expected) => {
+])('canonicalizes %j to %j', (text, expected) => {
   expect(canonicalize(text)).toBe(expected)
 })
 
-it.each(['1.500', '+5', '05', '100k'])('preserves the nearly canonical form %s', text => {
+it.each(['1.500', '+5', '05', '100k'])('keeps the original spelling of %s', text => {
   expect(canonicalize(text)).toBe(text)
 })
 

@@ -20,6 +20,6 @@ it.each([
   ['2026-01-02T24:00:00Z', false],
   ['2026-01-02T03:04:05', false],
   ['2026-01-02T03:04:05Z', true],
-])('rejects the invalid time %s', (text, isMicroTime) => {
+])('rejects %s when isMicroTime is %s', (text, isMicroTime) => {
   expect(canonicalTime(text, isMicroTime)).toBeUndefined()
 })

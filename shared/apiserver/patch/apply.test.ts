@@ -85,7 +85,7 @@ describe('mergeApplyConfiguration', () => {
       { volumes: [{ name: 'x' }, { name: 'y', hostPath: { path: 'a' } }] },
     ],
     [
-      'keys with their defaults',
+      'list elements whose key has a defaulted field',
       { ports: [{ port: 80 }] },
       { ports: [{ port: 80, protocol: 'TCP', name: 'web' }] },
       { ports: [{ port: 80, protocol: 'TCP', name: 'web' }] },

@@ -52,13 +52,13 @@ describe('applyJsonPatch', () => {
       [{ name: 'a' }, { name: 'b' }, 'c'],
     ],
     [
-      'an index inserts',
+      'add inserts at the index',
       { op: 'add', path: '/spec/containers/0', value: 'c' },
       ['c', { name: 'a' }, { name: 'b' }],
     ],
     ['a negative index counts from the end', { op: 'remove', path: '/spec/containers/-1' }, [{ name: 'a' }]],
     [
-      'a negative index adds at the end',
+      'add at index -1 appends',
       { op: 'add', path: '/spec/containers/-1', value: 'c' },
       [{ name: 'a' }, { name: 'b' }, 'c'],
     ],
@@ -113,7 +113,7 @@ describe('applyJsonPatch', () => {
     )
   })
 
-  it('leaves the document unchanged if a test in a policy patch fails', () => {
+  it('leaves the document unchanged if a test operation fails with ignoreTestFailure', () => {
     const patch = [
       { op: 'replace', path: '/spec/replicas', value: 3 },
       { op: 'test', path: '/spec/replicas', value: 100 },
@@ -125,7 +125,7 @@ describe('applyJsonPatch', () => {
     expect(applyJsonPatch(document, patch)).toMatchObject({ type: 'failed' })
   })
 
-  it('treats null as a value for policies and as absent for webhooks', () => {
+  it('lets a test for null match a missing key, except with ignoreTestFailure (mutating policies)', () => {
     const patch = [
       { op: 'test', path: '/spec/missing', value: null },
       { op: 'add', path: '/done', value: true },

@@ -135,7 +135,7 @@ describe('privilege escalation prevention', () => {
     expect(run(request).steps).toEqual([])
   })
 
-  it('is unknown if roles are unreadable', () => {
+  it('reports an unknown outcome if ClusterRoleBindings cannot be read', () => {
     const cluster = createClusterState(['ClusterRoleBinding', unreadable('clusterrolebindings')])
     expect(run(roleRequest([rule(['get'], ['pods'])]), cluster)).toMatchObject({
       steps: [{ outcome: 'unknown' }],

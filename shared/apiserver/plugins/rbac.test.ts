@@ -168,7 +168,7 @@ describe('roles and bindings', () => {
     )
   })
 
-  it('allows everything for system:masters', () => {
+  it('allows system:masters without waiting for bindings to load', () => {
     const root = { username: 'root', groups: ['system:masters'] }
     expect(
       authorizerFromRbac(createClusterState(['ClusterRoleBinding', loading]))({

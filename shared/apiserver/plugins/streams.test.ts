@@ -43,7 +43,7 @@ it.each([
     'need the "get" permission. The user does not have',
   ],
 ])(
-  'authorizes a %s stream on 1.%i with verbs %j (missing: %s)',
+  'checks an exec request with verb "%s" on Kubernetes 1.%i when the user may %j (missing verb: %s)',
   (verb, minor, allowedVerbs, missingVerb, ...expectedAssumptions) => {
     const { denied, assumptions = [] } = authorize(exec(verb), createCluster(minor, allowedVerbs))
     if (missingVerb === null) expect(denied).toBeUndefined()

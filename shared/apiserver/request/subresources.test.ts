@@ -18,7 +18,7 @@ it.each([
   ['rbac.authorization.k8s.io', 'roles', true],
   ['', 'pods', false],
   ['apps', 'services', false],
-])('PUT creates a missing %s/%s: %s', (group, resource, expected) => {
+])('createsOnUpdate for group %j and resource %j is %s', (group, resource, expected) => {
   expect(createsOnUpdate({ group, resource })).toBe(expected)
 })
 

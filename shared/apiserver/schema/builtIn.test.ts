@@ -166,7 +166,7 @@ describe('validateBuiltInSchema', () => {
     ['Strict', 400, []],
     ['Warn', null, ['unknown field "spec.foo"', 'unknown field "spec.template.spec.containers[0].bar"']],
     ['Ignore', null, []],
-  ] as const)('handles unknown fields under %s', (validation, code, warnings) => {
+  ] as const)('handles unknown fields with fieldValidation=%s', (validation, code, warnings) => {
     const problems = validate(
       deployment({ foo: 1 }, { containers: [{ name: 'a', image: 'i', bar: 2 }] }),
     ).toSorted((problem, otherProblem) => problem.field.localeCompare(otherProblem.field))

@@ -98,9 +98,9 @@ describe('decoding a custom resource', () => {
     const malformed = createThing({ a: 1, b: 1 }, { labels: { a: 1, b: 'x' }, annotations: { c: 'd' } })
     const expectedMetadata = { name: 't', namespace: 'n', annotations: { c: 'd' } }
     expect(customKind.roundTrip(malformed).object.metadata).toEqual(expectedMetadata)
-    const other = readCustomKind(createThingCrd(openSchema, { versions }), 'v1')
-    expect(other?.roundTrip(createThing({ a: 1, b: 1 })).object.spec).toEqual({ a: 1 })
-    expect(other?.roundTrip(malformed).problem?.message).toBe(
+    const twoVersionKind = readCustomKind(createThingCrd(openSchema, { versions }), 'v1')
+    expect(twoVersionKind?.roundTrip(createThing({ a: 1, b: 1 })).object.spec).toEqual({ a: 1 })
+    expect(twoVersionKind?.roundTrip(malformed).problem?.message).toBe(
       'json: cannot unmarshal number into Go struct field ObjectMeta.labels of type string',
     )
   })
@@ -207,7 +207,7 @@ describe('checking a custom resource against its schema', () => {
       'a',
       '<nil>: Invalid value: "": "spec.a" must validate one and only one schema (oneOf). Found 2 valid alternatives',
     ],
-  ])('%j rejects %j', (schema, value, message) => {
+  ])('the schema %j rejects the value %j', (schema, value, message) => {
     expect(messagesOf(createThingKind({ a: schema }).validate(createThing({ a: value }), null))).toEqual([
       message,
     ])
@@ -313,7 +313,7 @@ describe('CEL validation rules', () => {
       ['spec.x: Forbidden: x is 8'],
     ],
     [
-      'a message with a line break is not used',
+      'falls back to message if messageExpression returns a line break',
       createThingKind(
         { x: { type: 'integer' } },
         rule('self.x < 5', { message: 'm', messageExpression: '"a\\nb"' }),
@@ -375,7 +375,7 @@ describe('CEL validation rules', () => {
   it.each([
     [34, 'spec.x: Invalid value: "integer": failed rule: self < 5'],
     [35, 'spec.x: Invalid value: 8: failed rule: self < 5'],
-  ])('uses the message format of 1.%d', (minor, message) => {
+  ])('uses the message format of Kubernetes 1.%d', (minor, message) => {
     const properties = { x: { type: 'integer', ...rule('self < 5') } }
     const schema = { type: 'object', properties: { spec: { type: 'object', properties } } }
     const customKind = readCustomKind(createThingCrd(schema), 'v1', { minor })

@@ -10,11 +10,11 @@ const getWarning = (...versions: readonly object[]) =>
   readCustomKind(createCrd(...versions), 'v1beta1')?.deprecation
 
 it.each([
-  ['not deprecated', [version('v1beta1')], null],
-  ['custom warning', [deprecatedVersion({ deprecationWarning: 'migrate to v1' })], 'migrate to v1'],
-  ['no replacement version', [deprecatedVersion()], 'g.example.com/v1beta1 Thing is deprecated'],
+  ['returns no warning for a version that is not deprecated', [version('v1beta1')], null],
+  ['uses a custom deprecationWarning', [deprecatedVersion({ deprecationWarning: 'migrate to v1' })], 'migrate to v1'],
+  ['suggests no replacement if there is no other version', [deprecatedVersion()], 'g.example.com/v1beta1 Thing is deprecated'],
   [
-    'newer served version',
+    'suggests the served version with the highest priority',
     [
       version('v1beta2'),
       deprecatedVersion(),
@@ -25,10 +25,10 @@ it.each([
     'g.example.com/v1beta1 Thing is deprecated; use g.example.com/v1 Thing',
   ],
   [
-    'only older or deprecated alternatives',
+    'does not suggest an older or deprecated version',
     [version('v1alpha7'), deprecatedVersion(), version('v2beta1', { deprecated: true }), version('other')],
     'g.example.com/v1beta1 Thing is deprecated',
   ],
-])('returns the API server’s deprecation warning: %s', (_, versions, expected) => {
+])('%s', (_, versions, expected) => {
   expect(getWarning(...versions)).toBe(expected)
 })

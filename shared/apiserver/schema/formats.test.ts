@@ -28,14 +28,14 @@ describe('string formats', () => {
   })
 
   it.each([
-    [['string'], 'unknown-format', 36, ''],
-    [['string'], 'k8s-short-name', 36, 'k8s-short-name'],
-    [['string'], 'k8s-short-name', 34, ''],
-    [['integer'], 'int32', 36, 'int32'],
-    [['integer'], 'date', 36, ''],
-    [['object'], 'date', 36, ''],
-    [['integer', 'string'], 'date', 36, 'date'],
-  ])('resolves types %j with format %s on 1.%d to %j', (types, format, minor, expected) => {
+    ['ignores an unknown format', ['string'], 'unknown-format', 36, ''],
+    ['applies k8s-short-name in Kubernetes 1.36', ['string'], 'k8s-short-name', 36, 'k8s-short-name'],
+    ['ignores k8s-short-name in Kubernetes 1.34', ['string'], 'k8s-short-name', 34, ''],
+    ['applies int32 to an integer', ['integer'], 'int32', 36, 'int32'],
+    ['ignores a string format on an integer', ['integer'], 'date', 36, ''],
+    ['ignores a string format on an object', ['object'], 'date', 36, ''],
+    ['applies a string format to int-or-string', ['integer', 'string'], 'date', 36, 'date'],
+  ])('%s', (_title, types, format, minor, expected) => {
     expect(getEffectiveFormat(types, format, minor)).toBe(expected)
   })
 })

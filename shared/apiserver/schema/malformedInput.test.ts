@@ -125,7 +125,7 @@ describe('untrusted cluster data', () => {
     reportBudget('schema.long-text', performance.now() - start, 'ms', 5000)
   })
 
-  it('validates long names quickly', () => {
+  it('rejects very long names and labels', () => {
     const name = `${'a.'.repeat(100_000)}!`
     const start = performance.now()
     expect(

@@ -190,22 +190,18 @@ function sortedStringEntries(value: unknown): readonly (readonly [string, string
 
 /** Kinds whose names are path segments or follow kind-specific rules. */
 const customNameKinds: ReadonlySet<string> = new Set([
-  ...[
-    'Role',
-    'RoleBinding',
-    'ClusterRole',
-    'ClusterRoleBinding',
-    'IPAddress',
-    'ClusterTrustBundle',
-    'Service',
-    'Namespace',
-    'StatefulSet',
-    'PodDisruptionBudget',
-    'CertificateSigningRequest',
-    'CSIDriver',
-  ],
-  ...['TokenReview', 'SubjectAccessReview', 'LocalSubjectAccessReview', 'SelfSubjectAccessReview'],
-  ...['SelfSubjectRulesReview', 'SelfSubjectReview'],
+  'Role',
+  'RoleBinding',
+  'ClusterRole',
+  'ClusterRoleBinding',
+  'IPAddress',
+  'ClusterTrustBundle',
+  'Service',
+  'Namespace',
+  'StatefulSet',
+  'PodDisruptionBudget',
+  'CertificateSigningRequest',
+  'CSIDriver',
 ])
 
 const subresourceKinds: ReadonlySet<string> = new Set(['TokenRequest', 'Scale', 'Eviction', 'Binding'])

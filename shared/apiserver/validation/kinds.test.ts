@@ -137,7 +137,7 @@ it.each([
   ['*/0 * * * *', false],
   ['@reboot', false],
   ['TZ=UTC 0 0 * * *', false],
-])('the schedule %j is valid: %s', (schedule, isValid) => {
+])('validates the CronJob schedule %j (valid: %s)', (schedule, isValid) => {
   const jobTemplate = { spec: { template: { spec: { ...podSpec, restartPolicy: 'Never' } } } }
   expect(errorPaths('CronJob', { spec: { schedule, jobTemplate } })).toEqual(isValid ? [] : ['spec.schedule'])
 })

@@ -36,7 +36,7 @@ function validateTargetApiVersion(target: Field): Result {
   return !isAllowed && version.invalid('apiVersion must specify API group', version.text)
 }
 
-const target: Rule = {
+const metricTarget: Rule = {
   type: [
     required([], 'must specify a metric target type'),
     invalidIf(
@@ -60,9 +60,7 @@ const forbidBoth =
 
 const metric: Rule = { name: required(pathSegment, 'must specify a metric name') }
 
-const resourceTarget: Rule = [
-  target,
-  requireEither(
+const resourceTarget: Rule = [metricTarget, requireEither(
     'averageUtilization',
     'averageValue',
     'must set either a target raw value or a target utilization',
@@ -78,22 +76,18 @@ const metricSources: Readonly<Record<string, Rule>> = {
   object: {
     describedObject: reference,
     metric,
-    target: [
-      target,
-      requireEither('averageValue', 'value', 'must set either a target value or averageValue'),
+    target: [metricTarget, requireEither('averageValue', 'value', 'must set either a target value or averageValue'),
     ],
   },
   external: {
     metric,
-    target: [
-      target,
-      requireEither('averageValue', 'value', 'must set either a target value for metric or a per-pod target'),
+    target: [metricTarget, requireEither('averageValue', 'value', 'must set either a target value for metric or a per-pod target'),
       forbidBoth('value', 'averageValue', 'may not set both a target value for metric and a per-pod target'),
     ],
   },
   pods: {
     metric,
-    target: [target, { averageValue: required([], 'must specify a positive target averageValue') }],
+    target: [metricTarget, { averageValue: required([], 'must specify a positive target averageValue') }],
   },
   resource: { name: required([], 'must specify a resource name'), target: resourceTarget },
   containerResource: {

@@ -5,7 +5,7 @@ import { between, type Check, each, fields, oneOf, type Rule, required, unique, 
 const unixId = between(0, 2 ** 31 - 1)
 const isLocalhost = (profile: Field): boolean => profile.get('type').is('Localhost')
 
-const profile = (name: string, field: string, localhostProfile: Rule): Rule => [
+const profileRule = (name: string, field: string, localhostProfile: Rule): Rule => [
   {
     type: required(
       oneOf('Localhost', 'RuntimeDefault', 'Unconfined'),
@@ -24,8 +24,8 @@ const profile = (name: string, field: string, localhostProfile: Rule): Rule => [
 
 const commonRules: Rule = {
   ...fields('runAsUser runAsGroup', unixId),
-  seccompProfile: profile('seccomp', 'seccompProfile', relativePath),
-  appArmorProfile: profile('AppArmor', 'appArmorProfile', []),
+  seccompProfile: profileRule('seccomp', 'seccompProfile', relativePath),
+  appArmorProfile: profileRule('AppArmor', 'appArmorProfile', []),
 }
 
 const validateEscalation: Check = context =>

@@ -43,7 +43,7 @@ export const selectsTemplate: Check = when(hasValidSelector, spec => {
   return parsed.ok && !matchesLabels(parsed.selector, labels) && labelMismatch(spec)
 })
 
-const selector = (kind: string): Rule => [
+const nonEmptySelector = (kind: string): Rule => [
   labelSelector,
   invalidIf(
     field => field.get('matchLabels').isEmpty && field.get('matchExpressions').isEmpty,
@@ -62,7 +62,7 @@ const countRules = fields('replicas minReadySeconds', nonNegative)
 
 const replicatedSpec = (kind: string): Rule => [
   countRules,
-  { selector: required(selector(kind)) },
+  { selector: required(nonEmptySelector(kind)) },
   when(hasValidSelector, [selectsTemplate, { template: podTemplate }, longRunningPod('ReplicaSet')], {
     selector: field => field.invalid('invalid label selector'),
   }),
@@ -149,7 +149,7 @@ function validateDaemonSetSurge(update: Field): Result {
 
 export const daemonSet: Rule = {
   spec: [
-    { selector: [immutable, selector('daemonset')] },
+    { selector: [immutable, nonEmptySelector('daemonset')] },
     selectsTemplate,
     { template: podTemplate },
     longRunningPod('DaemonSet'),
@@ -215,7 +215,7 @@ export const statefulSet: Rule = {
       ...countRules,
       'ordinals.start': nonNegative,
       serviceName: since(36, onCreate(optional(dnsLabel))),
-      selector: required(selector('statefulset')),
+      selector: required(nonEmptySelector('statefulset')),
     },
     when(hasValidSelector, [
       selectsTemplate,

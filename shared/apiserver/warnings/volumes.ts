@@ -37,7 +37,7 @@ interface VolumeFile {
 }
 
 function overlapWarnings(volume: Fields): readonly string[] {
-  const name = JSON.stringify(stringOf(volume.name))
+  const name = quote(volume.name)
   const checkSource = (label: string, items: unknown): readonly string[] =>
     findOverlaps([toFiles(items, '')]).map(item => `volume ${name} (${label}): overlapping paths: ${item}`)
   const { configMap, secret, downwardAPI, projected } = volume

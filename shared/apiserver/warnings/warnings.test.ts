@@ -49,7 +49,7 @@ describe('addressWarnings', () => {
     ['FD00::1', ['a: IPv6 address "FD00::1" should be in RFC 5952 canonical format ("fd00::1")']],
     ['fd00::1', []],
     ['not-an-ip', []],
-  ])('warns only about non-canonical IP addresses: %s', (text, expected) => {
+  ])('warns about %s only if it is a non-canonical IP address', (text, expected) => {
     expect(addressWarnings(text, 'a')).toEqual(expected)
   })
 })

@@ -23,10 +23,8 @@ export class AuthorizationCache {
   }
 }
 
-const attributeNames = [
-  ...(['group', 'resource', 'subresource', 'namespace', 'name'] as const),
-  ...(['fieldSelector', 'labelSelector'] as const),
-]
+const identityNames = ['group', 'resource', 'subresource', 'namespace', 'name'] as const
+const attributeNames = [...identityNames, 'fieldSelector', 'labelSelector'] as const
 
 function keyOf(query: AuthorizationQuery): string {
   const { username, uid, groups, extra } = query.subject

@@ -5,16 +5,16 @@ const findFunction = (minor: number, name: string) => listFunctions(minor).find(
 
 describe('listFunctions', () => {
   it.each([
-    ['startsWith', 26, true],
-    ['quantity', 27, false],
-    ['quantity', 28, true],
-    ['semver', 32, false],
-    ['semver', 33, true],
-    ['isSorted', 26, true],
-    ['has', 26, true],
-    ['transformList', 31, false],
-  ])('%s is available in 1.%i: %s', (name, minor, isAvailable) =>
-    expect(findFunction(minor, name) !== undefined).toBe(isAvailable),
+    ['includes', 'startsWith', 26],
+    ['omits', 'quantity', 27],
+    ['includes', 'quantity', 28],
+    ['omits', 'semver', 32],
+    ['includes', 'semver', 33],
+    ['includes', 'isSorted', 26],
+    ['includes', 'has', 26],
+    ['omits', 'transformList', 31],
+    ])('%s %s for Kubernetes 1.%i', (expected, name, minor) =>
+    expect(findFunction(minor, name) !== undefined).toBe(expected === 'includes'),
   )
 
   it('includes receivers and the signature', () => {

@@ -78,7 +78,7 @@ function parseImage(text: string): Result {
 
 function parseServiceAccount(username: string): Value {
   const [, namespace = '', name = ''] = /^system:serviceaccount:([^:]*):([^:]*)/.exec(username) ?? []
-  return fromJson(Object.fromEntries(Object.entries({ Name: name, Namespace: namespace })))
+  return fromJson({ Name: name, Namespace: namespace })
 }
 
 function getResource(

@@ -55,7 +55,7 @@ describe('PolicyCompiler', () => {
     ['auditAnnotation', '1', 'must evaluate to one of [string null_type] but got int'],
     ['applyConfiguration', 'Object.spec{}', 'must evaluate to Object but got Object.spec'],
     ['jsonPatch', '[1]', 'must evaluate to list(JSONPatch) but got list(int)'],
-  ] as const)('rejects %s %s: %s', (role, expression, message) => {
+  ] as const)('rejects the result type of the %s `%s`', (role, expression, message) => {
     expect(createCompiler().compile(role, expression).message).toBe(message)
   })
 
@@ -70,7 +70,7 @@ describe('PolicyCompiler', () => {
     ['newPolicyMatchCondition', 'variables.x', "reference to 'variables'"],
     ['validation', 'Object{} == Object{}', "reference to 'Object'"],
     ['validation', "jsonpatch.escapeKey('a') == ''", "reference to 'jsonpatch'"],
-  ] as const)('reports an undeclared reference in %s %s', (role, expression, expectedMessage) => {
+  ] as const)('reports an undeclared reference in the %s `%s`', (role, expression, expectedMessage) => {
     expect(createCompiler().compile(role, expression).message).toContain(expectedMessage)
   })
 
@@ -154,6 +154,9 @@ describe('EvaluationGroup', () => {
       message: 'validation failed due to running out of cost budget, no further validation rules will be run',
     })
     expect(limitedGroup.evaluate(compiler.compile('validation', 'true')).kind).toBe('outOfBudget')
+    })
+    
+    it('has a cost budget of 2,500,000 for match conditions', () => {
     expect(budgets.matchConditions).toBe(2_500_000)
   })
 

@@ -36,33 +36,33 @@ function evaluate(compiler: RuleCompiler, expression: string, input: { self: unk
 
 const integerObjectSchema = { type: 'object', properties: { i: { type: 'integer' } } }
 
-describe('rules', () => {
-  it('require a bool result and a string message', () => {
+describe('RuleCompiler', () => {
+  it('requires a bool result and a string message', () => {
     const compiler = createCompiler(integerObjectSchema)
     expect(compiler.compileRule('self.i')?.error).toBe('cel expression must evaluate to a bool')
     expect(compiler.compileMessage('self.i')?.error).toBe('messageExpression must evaluate to a string')
     expect(compiler.compileMessage('self.unknown')?.error).toMatch(/^messageExpression compilation failed: /)
   })
 
-  it('report whether they use oldSelf', () => {
+  it('reports whether a rule uses oldSelf', () => {
     const compiler = createCompiler(integerObjectSchema)
     expect(compiler.compileRule('self.i > 1')?.usesOldSelf).toBe(false)
     expect(compiler.compileRule('[1].all(x, self.i > oldSelf.i)')?.usesOldSelf).toBe(true)
   })
 
-  it('support optionalOldSelf', () => {
+  it('supports optionalOldSelf', () => {
     const compiler = createCompiler(integerObjectSchema, true)
     const mustIncrease = 'oldSelf.i.optMap(old, self.i > old).orValue(true)'
     expect(evaluate(compiler, mustIncrease, { self: { i: 1 } })).toBe(true)
     expect(evaluate(compiler, mustIncrease, { self: { i: 1 }, oldSelf: { i: 2 } })).toBe(false)
   })
 
-  it('are unavailable for untyped schemas', () => {
+  it('returns null for untyped schemas', () => {
     expect(createCompiler({ 'x-kubernetes-preserve-unknown-fields': true }).compileRule('true')).toBeNull()
     expect(createCompiler({ type: 'array', items: {} }).compileRule('true')).toBeNull()
   })
 
-  it('return an error for data that does not match the schema', () => {
+  it('returns an error for data that does not match the schema', () => {
     const compiler = createCompiler({ type: 'array', items: { type: 'string' } })
     const result = evaluate(compiler, "self == ['a']", { self: [null] })
     expect((result as CelError).message).toBe('invalid data, got null for schema with nullable=false')
@@ -70,8 +70,8 @@ describe('rules', () => {
   })
 })
 
-describe('schemas', () => {
-  it('may refer to themselves', () => {
+describe('schema parsing', () => {
+  it('supports recursive schemas', () => {
     const tree = { type: 'object', properties: { child: { $ref: '#/tree' }, n: { type: 'integer' } } }
     const schema = readSchema({ $ref: '#/tree' }, () => tree)
     const declared = declareSchema(schema, 'Tree', false)
@@ -80,19 +80,19 @@ describe('schemas', () => {
   })
 
   it.each([null, 5, [], 'x', { type: 7, properties: 3, items: [], additionalProperties: true }])(
-    'tolerate the malformed input %j',
+    'tolerates the malformed input %j',
     json => {
       expect(() => declareSchema(readSchema(json), 'T', true)).not.toThrow()
     },
   )
 
-  it('have a depth limit', () => {
+  it('does not overflow the stack on a deeply nested schema', () => {
     let deepSchema: unknown = { type: 'string' }
     for (let level = 0; level < 5000; level++) deepSchema = { type: 'array', items: deepSchema }
     expect(() => readSchema(deepSchema)).not.toThrow()
   })
 
-  it('support properties named __proto__ and constructor', () => {
+  it('supports properties named __proto__ and constructor', () => {
     const schema = readSchema(
       JSON.parse(
         '{"type":"object","properties":{"__proto__":{"type":"string"},"constructor":{"type":"integer"}}}',

@@ -161,7 +161,7 @@ describe('concatenated lists', () => {
   ])('converting %s yields %s', (expression, expected) => expect(toPatchText(expression)).toBe(expected))
 })
 
-describe('API server panics', () => {
+describe('the precedence of panics and conversion errors', () => {
   it.each([
     ['[Object{}]', 'panic'],
     ["{'k': [optional.of(Object{})]}", 'panic'],
@@ -187,11 +187,9 @@ describe('a field of an apply configuration', () => {
     ["duration('1h30m')", 'time.Duration', '1h30m0s', '5400000000000'],
     [
       "timestamp('2024-01-01T00:00:00Z')",
-      ...[
-        'time.Time',
-        '2024-01-01 00:00:00 +0000 UTC',
-        'time.Date(2024, time.January, 1, 0, 0, 0, 0, time.UTC)',
-      ],
+      'time.Time',
+      '2024-01-01 00:00:00 +0000 UTC',
+      'time.Date(2024, time.January, 1, 0, 0, 0, 0, time.UTC)',
     ],
     ['null', 'structpb.NullValue', 'NULL_VALUE', '0'],
     ['255u', 'uint64', '255', '0xff'],

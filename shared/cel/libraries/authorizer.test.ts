@@ -83,7 +83,7 @@ describe('the authorizer', () => {
     }
   })
 
-  it('allows two checks within the cost limit', () => {
+  it('stays within the cost limit for two checks and exceeds it for three', () => {
     const check = "authorizer.path('/x').check('get').allowed()"
     const allow = (): AuthorizationResult => ({ decision: 'allow', reason: '' })
     expect(evaluate(`${check} && ${check}`, allow).result).toBe(true)

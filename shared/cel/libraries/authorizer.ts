@@ -132,7 +132,7 @@ function asServiceAccount({ lookUp }: AuthorizerValue, namespace: string, name: 
   return new AuthorizerValue(user, lookUp)
 }
 
-function resource({ authorizer, target: group }: GroupCheck, name: string): Result {
+function withResource({ authorizer, target: group }: GroupCheck, name: string): Result {
   if (name.trim() === '') return new CelError('resource must not be empty')
   const defaults = { subresource: '', namespace: '', name: '', fieldSelector: '', labelSelector: '' }
   return new ResourceCheck(authorizer, { group, resource: name, ...defaults })
@@ -190,9 +190,7 @@ export const authorizerFunctions: readonly FunctionDefinition[] = [
     'resource',
     'groupcheck_resource',
     [groupCheckType, types.string],
-    resourceCheckType,
-    resource,
-    unitCost,
+    resourceCheckType, withResource, unitCost,
   ),
   attributeSetter('subresource'),
   attributeSetter('namespace'),
@@ -230,7 +228,7 @@ const selectorCost = {
   costByName: true,
 } as const
 
-const selector = (name: 'fieldSelector' | 'labelSelector'): FunctionDefinition =>
+const selectorSetter = (name: 'fieldSelector' | 'labelSelector'): FunctionDefinition =>
   member(
     name,
     `authorizer_${name.toLowerCase()}`,
@@ -241,6 +239,6 @@ const selector = (name: 'fieldSelector' | 'labelSelector'): FunctionDefinition =
   )
 
 export const selectorFunctions: readonly FunctionDefinition[] = [
-  selector('fieldSelector'),
-  selector('labelSelector'),
+  selectorSetter('fieldSelector'),
+  selectorSetter('labelSelector'),
 ]

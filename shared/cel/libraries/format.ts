@@ -34,8 +34,8 @@ function validate({ format }: FormatValue, text: string): Result {
 }
 
 /** Every format is charged as a regex match of its nominal pattern size. */
-const validateCost: Cost = ([format, text]) =>
-  format instanceof FormatValue ? patternCost(plainSize(text), format.format.patternSize) : 1
+const validateCost: Cost = ([value, text]) =>
+  value instanceof FormatValue ? patternCost(plainSize(text), value.format.patternSize) : 1
 
 export const formatFunctions: readonly FunctionDefinition[] = [
   ...[...formats].map(([name, format]) => {

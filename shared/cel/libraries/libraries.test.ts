@@ -42,7 +42,7 @@ describe('Kubernetes CEL libraries', () => {
     ['sets.equivalent([1, 2], [2, 1, 1])', 'true'],
     ['[3, 1, 2].sortBy(x, -x)', '[3, 2, 1]'],
     ["format.dns1123Label().validate('a.b').value()[0]", 'must not contain dots'],
-  ])('%s is %s', (expression, value) => {
+  ])('evaluates %s to %s', (expression, value) => {
     expect(evaluateToString(expression)).toBe(value)
   })
 
@@ -80,7 +80,7 @@ describe('Kubernetes CEL libraries', () => {
     reportBudget('cel.many-values', performance.now() - startTime, 'ms', 5000)
   })
 
-  it('validates names of any length in linear time', () => {
+  it('validates a 50,000-character name within the time budget', () => {
     const longName = `'${'a'.repeat(50_000)}!'`
     const startTime = performance.now()
     expect(evaluateToString(`format.dns1123Subdomain().validate(${longName}).hasValue()`)).toBe('true')

@@ -57,7 +57,8 @@ function formatNonFinite(value: number): string | null {
 function scaleAndRound(value: number, digits: number): bigint {
   const { mantissa, power } = decompose(value)
   const shift = 10n ** BigInt(Math.abs(digits))
-  const [up, down] = [power > 0 ? 2n ** BigInt(power) : 1n, power < 0 ? 2n ** BigInt(-power) : 1n]
+  const up = power > 0 ? 2n ** BigInt(power) : 1n
+  const down = power < 0 ? 2n ** BigInt(-power) : 1n
   const numerator = mantissa * up * (digits > 0 ? shift : 1n)
   const divisor = down * (digits < 0 ? shift : 1n)
   const quotient = numerator / divisor

@@ -33,7 +33,7 @@ it.each([
     'object.replicas (7) > 9 ? object.name : object.missing (no such key: missing)',
   ],
   ['!(object.replicas in [1, 2])', '!(object.replicas (7) in [1, 2])'],
-])('annotates the deciding values in %s', (source, text) => {
+])('shows the values that determine the result of %s', (source, text) => {
   expect(explainSource(source).text).toBe(text)
 })
 

@@ -16,7 +16,7 @@ export interface Span {
 }
 
 /** The recursion limit of the API server's parser. */
-const maxDepth = 250
+export const maxDepth = 250
 
 /**
  * Limits the node count after macro expansion. `optMap` duplicates its receiver, so a chain of 30 would
@@ -132,4 +132,3 @@ export function recursionLimitError(): CelSyntaxError {
   return new CelSyntaxError([{ message: `expression recursion limit exceeded: ${maxDepth}`, at: -1 }])
 }
 
-export { maxDepth }

@@ -14,7 +14,8 @@ export interface MacroCall {
 /** Groups of macros, enabled by Kubernetes version or dialect. */
 export type MacroFamily = 'standard' | 'optional' | 'twoVariables' | 'lists' | 'kyverno'
 
-type Expand = (call: MacroCall & { readonly target: Expr }, build: Builder) => Expr
+type ReceiverCall = MacroCall & { readonly target: Expr }
+type Expand = (call: ReceiverCall, build: Builder) => Expr
 
 interface Macro {
   readonly family: MacroFamily
@@ -77,7 +78,7 @@ interface Fold {
   readonly result: Expr
 }
 
-type FoldFactory = (parts: MacroArguments, build: Builder, span: Span) => Fold
+type FoldFactory = (parts: MacroArguments, span: Span) => Fold
 
 interface MacroArguments {
   readonly variables: readonly string[]
@@ -86,7 +87,7 @@ interface MacroArguments {
 }
 
 function fold(
-  call: MacroCall & { readonly target: Expr },
+  call: ReceiverCall,
   build: Builder,
   variableCount: number,
   createFold: FoldFactory,
@@ -102,7 +103,7 @@ function fold(
     variable: first,
     second,
     accumulator: accumulatorName,
-    ...createFold(parts, build, generatedSpan(call.span)),
+    ...createFold(parts, generatedSpan(call.span)),
     macro: call.name,
   })
 }
@@ -123,40 +124,40 @@ const notIdentifierMessage = 'argument is not an identifier'
 /** Every argument of a quantifier except the predicate is a variable. */
 const countVariables = ({ args }: MacroCall): number => args.length - 1
 
-function all(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const createFold: FoldFactory = ({ rest: [predicate] }, builder, span) => ({
-    initial: builder.literal(span, { type: 'bool', value: true }),
-    condition: builder.call(span, operators.notStrictlyFalse, [builder.accumulator(span)]),
-    step: builder.call(span, operators.and, [builder.accumulator(span), requireArgument(predicate)]),
-    result: builder.accumulator(span),
+function all(call: ReceiverCall, build: Builder): Expr {
+  const createFold: FoldFactory = ({ rest: [predicate] }, span) => ({
+    initial: build.literal(span, { type: 'bool', value: true }),
+    condition: build.call(span, operators.notStrictlyFalse, [build.accumulator(span)]),
+    step: build.call(span, operators.and, [build.accumulator(span), requireArgument(predicate)]),
+    result: build.accumulator(span),
   })
   return fold(call, build, countVariables(call), createFold, simpleNameMessage)
 }
 
-function exists(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const createFold: FoldFactory = ({ rest: [predicate] }, builder, span) => ({
-    initial: builder.literal(span, { type: 'bool', value: false }),
-    condition: builder.call(span, operators.notStrictlyFalse, [
-      builder.call(span, operators.not, [builder.accumulator(span)]),
+function exists(call: ReceiverCall, build: Builder): Expr {
+  const createFold: FoldFactory = ({ rest: [predicate] }, span) => ({
+    initial: build.literal(span, { type: 'bool', value: false }),
+    condition: build.call(span, operators.notStrictlyFalse, [
+      build.call(span, operators.not, [build.accumulator(span)]),
     ]),
-    step: builder.call(span, operators.or, [builder.accumulator(span), requireArgument(predicate)]),
-    result: builder.accumulator(span),
+    step: build.call(span, operators.or, [build.accumulator(span), requireArgument(predicate)]),
+    result: build.accumulator(span),
   })
   return fold(call, build, countVariables(call), createFold, simpleNameMessage)
 }
 
-function existsOne(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const createFold: FoldFactory = ({ rest: [predicate] }, builder, span) => {
-    const literalOne = (): Expr => builder.literal(span, { type: 'int', value: 1n })
+function existsOne(call: ReceiverCall, build: Builder): Expr {
+  const createFold: FoldFactory = ({ rest: [predicate] }, span) => {
+    const literalOne = (): Expr => build.literal(span, { type: 'int', value: 1n })
     return {
-      initial: builder.literal(span, { type: 'int', value: 0n }),
-      condition: builder.literal(span, { type: 'bool', value: true }),
-      step: builder.call(span, operators.conditional, [
+      initial: build.literal(span, { type: 'int', value: 0n }),
+      condition: build.literal(span, { type: 'bool', value: true }),
+      step: build.call(span, operators.conditional, [
         requireArgument(predicate),
-        builder.call(span, operators.add, [builder.accumulator(span), literalOne()]),
-        builder.accumulator(span),
+        build.call(span, operators.add, [build.accumulator(span), literalOne()]),
+        build.accumulator(span),
       ]),
-      result: builder.call(span, operators.equals, [builder.accumulator(span), literalOne()]),
+      result: build.call(span, operators.equals, [build.accumulator(span), literalOne()]),
     }
   }
   return fold(call, build, countVariables(call), createFold, simpleNameMessage)
@@ -187,41 +188,41 @@ function splitFilterArgs(rest: readonly Expr[]): {
   return { filter: requireArgument(first), transform: second }
 }
 
-function map(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const createFold: FoldFactory = ({ rest }, builder, span) => {
+function map(call: ReceiverCall, build: Builder): Expr {
+  const createFold: FoldFactory = ({ rest }, span) => {
     const { filter, transform } = splitFilterArgs(rest)
-    return createListFold(builder, span, filter, transform)
+    return createListFold(build, span, filter, transform)
   }
   return fold(call, build, 1, createFold, notIdentifierMessage)
 }
 
-function filter(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const createFold: FoldFactory = ({ rest: [predicate] }, builder, span) =>
-    createListFold(builder, span, requireArgument(predicate), requireArgument(call.args[0]))
+function filter(call: ReceiverCall, build: Builder): Expr {
+  const createFold: FoldFactory = ({ rest: [predicate] }, span) =>
+    createListFold(build, span, requireArgument(predicate), requireArgument(call.args[0]))
   return fold(call, build, 1, createFold, notIdentifierMessage)
 }
 
-function transformList(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const createFold: FoldFactory = ({ rest }, builder, span) => {
+function transformList(call: ReceiverCall, build: Builder): Expr {
+  const createFold: FoldFactory = ({ rest }, span) => {
     const { filter, transform } = splitFilterArgs(rest)
-    return createListFold(builder, span, filter, transform)
+    return createListFold(build, span, filter, transform)
   }
   return fold(call, build, 2, createFold, simpleNameMessage)
 }
 
-function transformMap(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const createFold: FoldFactory = ({ variables: [key = ''], rest }, builder, span) => {
+function transformMap(call: ReceiverCall, build: Builder): Expr {
+  const createFold: FoldFactory = ({ variables: [key = ''], rest }, span) => {
     const { filter, transform } = splitFilterArgs(rest)
-    const insertArgs = [builder.accumulator(span), builder.ident(span, key), transform]
-    return createMapFold(builder, span, filter, insertArgs)
+    const insertArgs = [build.accumulator(span), build.ident(span, key), transform]
+    return createMapFold(build, span, filter, insertArgs)
   }
   return fold(call, build, 2, createFold, simpleNameMessage)
 }
 
-function transformMapEntry(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
-  const createFold: FoldFactory = ({ rest }, builder, span) => {
+function transformMapEntry(call: ReceiverCall, build: Builder): Expr {
+  const createFold: FoldFactory = ({ rest }, span) => {
     const { filter, transform } = splitFilterArgs(rest)
-    return createMapFold(builder, span, filter, [builder.accumulator(span), transform])
+    return createMapFold(build, span, filter, [build.accumulator(span), transform])
   }
   return fold(call, build, 2, createFold, simpleNameMessage)
 }
@@ -240,13 +241,13 @@ function createMapFold(
   }
 }
 
-function optMap(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
+function optMap(call: ReceiverCall, build: Builder): Expr {
   return expandOptional(call, build, 'optMap', value =>
     build.call(generatedSpan(call.span), 'optional.of', [value]),
   )
 }
 
-function optFlatMap(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
+function optFlatMap(call: ReceiverCall, build: Builder): Expr {
   return expandOptional(call, build, 'optFlatMap', value => value)
 }
 
@@ -255,7 +256,7 @@ function optFlatMap(call: MacroCall & { readonly target: Expr }, build: Builder)
  * variable to `target.value()`.
  */
 function expandOptional(
-  call: MacroCall & { readonly target: Expr },
+  call: ReceiverCall,
   build: Builder,
   name: string,
   wrap: (value: Expr) => Expr,
@@ -285,7 +286,7 @@ function expandOptional(
 const sortInputName = '@__sortBy_input__'
 
 /** Sorts by mapped keys. An empty comprehension binds the list so that it is evaluated once. */
-function sortBy(call: MacroCall & { readonly target: Expr }, build: Builder): Expr {
+function sortBy(call: ReceiverCall, build: Builder): Expr {
   if (call.target.kind === 'literal' || call.target.kind === 'map' || call.target.kind === 'struct')
     throw macroError(
       call.target,

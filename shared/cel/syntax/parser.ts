@@ -48,6 +48,7 @@ class Parser extends TokenReader {
   readonly #options: SyntaxOptions
   readonly #builder = new Builder()
   #depth = 0
+  #hasTrailingComma = false
 
   constructor(tokens: readonly Token[], issues: readonly Issue[], options: SyntaxOptions) {
     super(tokens, issues)
@@ -91,16 +92,16 @@ class Parser extends TokenReader {
 
   /** Parses a chain of `||` or `&&` into a balanced tree, as the API server does. */
   #parseLogical(operator: typeof operators.or | typeof operators.and): Expr {
-    const next = (): Expr =>
+    const parseTerm = (): Expr =>
       operator === operators.or
         ? this.#parseLogical(operators.and)
         : this.#parseBinary(relationalOperators, () => this.#parseAdditive())
     const symbol = operator === operators.or ? '||' : '&&'
-    const terms = [next()]
+    const terms = [parseTerm()]
     const offsets: number[] = []
     while (this.isNext(symbol)) {
       offsets.push(this.consume().start)
-      terms.push(next())
+      terms.push(parseTerm())
     }
     return this.#buildBalancedTree(operator, terms, offsets)
   }
@@ -124,14 +125,14 @@ class Parser extends TokenReader {
     )
   }
 
-  #parseBinary(symbols: ReadonlyMap<string, string>, operand: () => Expr): Expr {
-    let left = operand()
+  #parseBinary(symbols: ReadonlyMap<string, string>, parseOperand: () => Expr): Expr {
+    let left = parseOperand()
     for (;;) {
       const { kind, text } = this.token
       const operator = kind === 'symbol' || kind === 'keyword' ? symbols.get(text) : undefined
       if (operator === undefined) return left
       const at = this.consume().start
-      const right = operand()
+      const right = parseOperand()
       left = this.#builder.call(spanBetween(left, right, at), operator, [left, right])
     }
   }
@@ -308,8 +309,8 @@ class Parser extends TokenReader {
   #parseIdentifier(leadingDot: string): Expr {
     const first = this.token
     if (first.kind !== 'ident') throw this.unexpected('IDENTIFIER')
-    const message = this.#parseMessageName()
-    if (message !== null) return this.#parseMessageLiteral(leadingDot + message, first)
+    const typeName = this.#parseMessageName()
+    if (typeName !== null) return this.#parseMessageLiteral(leadingDot + typeName, first)
     this.consume()
     const name = leadingDot + first.text
     const isCall = this.isNext('(')
@@ -380,8 +381,6 @@ class Parser extends TokenReader {
       this.#hasTrailingComma = false
     }
   }
-
-  #hasTrailingComma = false
 
   #closeLiteral(closing: ']' | '}'): Token {
     const hasTrailingComma = this.#hasTrailingComma

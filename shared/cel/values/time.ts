@@ -36,22 +36,22 @@ const fractionOf = (nanoseconds: bigint): bigint =>
 
 /** Formats as RFC 3339 with the original offset and no trailing zeros: `2026-01-02T03:04:05.678Z`. */
 export function printTimestamp({ nanoseconds, offsetMinutes }: TimestampValue): string {
-  const { date, clock } = formatLocalTime(nanoseconds, offsetMinutes)
+  const { date, time } = formatLocalTime(nanoseconds, offsetMinutes)
   const zone = offsetMinutes === 0 ? 'Z' : printOffset(offsetMinutes, ':')
-  return `${date}T${clock}${zone}`
+  return `${date}T${time}${zone}`
 }
 
 function formatLocalTime(
   nanoseconds: bigint,
   offsetMinutes: number,
-): { readonly date: string; readonly clock: string } {
+): { readonly date: string; readonly time: string } {
   const local = new Date((Number(floorSeconds(nanoseconds)) + offsetMinutes * 60) * 1000)
   const text = local.toISOString()
   const year = local.getUTCFullYear()
   // An offset can push the year past 9999, where `toISOString` adds a sign.
   const date = text.startsWith('+') ? `${year}${text.slice(7, 13)}` : text.slice(0, 10)
   const time = text.slice(-13, -5)
-  return { date, clock: `${time}${printFraction(fractionOf(nanoseconds))}` }
+  return { date, time: `${time}${printFraction(fractionOf(nanoseconds))}` }
 }
 
 function printOffset(minutes: number, separator: ':' | ''): string {
@@ -62,9 +62,9 @@ function printOffset(minutes: number, separator: ':' | ''): string {
 
 /** Formats as in API server messages: `2026-01-02 03:04:05 +0000 UTC`. */
 export function showTimestamp({ nanoseconds, offsetMinutes }: TimestampValue): string {
-  const { date, clock } = formatLocalTime(nanoseconds, offsetMinutes)
+  const { date, time } = formatLocalTime(nanoseconds, offsetMinutes)
   const zone = printOffset(offsetMinutes, '')
-  return `${date} ${clock} ${zone} ${offsetMinutes === 0 ? 'UTC' : zone}`
+  return `${date} ${time} ${zone} ${offsetMinutes === 0 ? 'UTC' : zone}`
 }
 
 /** Formats as in API server messages: `1h30m0s`. */

@@ -135,7 +135,7 @@ export abstract class ListValue implements Iterable<Value> {
   }
 
   /** Abstract because schema-typed lists have their own equality rules. */
-  abstract equals(other: ListValue, equal: (left: Value, other: Value) => boolean): boolean
+  abstract equals(other: ListValue, equal: (left: Value, right: Value) => boolean): boolean
   /** True if the list wraps raw JSON. */
   get isNative(): boolean {
     return false

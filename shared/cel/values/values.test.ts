@@ -49,7 +49,7 @@ describe('number and time formatting', () => {
     ['1ns', '0.000000001s'],
     ['1d', 'invalid'],
     ['2562047h47m16.854775808s', 'invalid'],
-  ])('parses duration %s: %s', (text, expected) => {
+  ])('parses the duration %s as %j', (text, expected) => {
     const parsed = parseDuration(text)
     expect(parsed === null ? 'invalid' : printDuration(parsed)).toBe(expected)
   })
@@ -60,7 +60,7 @@ describe('number and time formatting', () => {
     ['2026-02-30T00:00:00Z', 'invalid'],
     ['2026-01-02', 'invalid'],
     ['0000-12-31T23:59:59Z', 'timestamp overflow'],
-  ])('parses timestamp %s: %s', (text, expected) => {
+  ])('parses the timestamp %s as %j', (text, expected) => {
     const parsed = parseTimestamp(text)
     const actual =
       parsed === null ? 'invalid' : parsed instanceof CelError ? parsed.message : printTimestamp(parsed)
@@ -81,7 +81,7 @@ describe('lists and maps', () => {
     throw new Error('expected a list')
   }
 
-  it('concatenates lists without copying', () => {
+  it('iterates over nested concatenated lists in order', () => {
     const joined = new ConcatList(new ConcatList(list([1, 2]), list([3])), list([4]))
     expect([...joined]).toEqual([1n, 2n, 3n, 4n])
   })

@@ -92,7 +92,7 @@ it.each([
   [['Deny'], 'denied'],
   [['Warn', 'Audit'], 'warned'],
   [['Audit'], 'audited'],
-] as const)('maps validationActions %s to an effect', (actions, effect) => {
+] as const)('maps validationActions %j to the effect %j', (actions, effect) => {
   const cluster = createCluster([
     policy('max-replicas', 'object.spec.replicas < 3'),
     binding('max-replicas', actions),

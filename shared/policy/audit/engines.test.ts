@@ -43,12 +43,12 @@ const audit = (objects: readonly KubeObject[], isComparison = false): ObjectAudi
   createAuditor(objects, isComparison).audit(pod(), resourceInfo('v1', 'pods', 'Pod'))
 
 it.each([
-  ['Deny', {}, 'denied'],
-  ['Warn', { validationActions: ['Warn'] }, 'warned'],
-  ['Audit', { validationActions: ['Audit'] }, 'audited'],
+  ['the default Deny action', {}, 'denied'],
+  ['the Warn action', { validationActions: ['Warn'] }, 'warned'],
+  ['the Audit action', { validationActions: ['Audit'] }, 'audited'],
   ['no background scan', { evaluation: { background: { enabled: false } } }, 'denied'],
   [
-    'only UPDATE',
+    'a rule that matches only UPDATE',
     { matchConstraints: { resourceRules: [{ ...podRule, operations: ['UPDATE'] }] } },
     'denied',
   ],

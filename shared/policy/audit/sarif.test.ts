@@ -5,7 +5,7 @@ it.each([
   ['plain, with [brackets] (and others)', 'plain, with [brackets] (and others)'],
   ['[click](https://example.com)', '[click\\](https://example.com)'],
   ['[a](1) [b](2)', '[a\\](1) [b\\](2)'],
-])('escapes links in %j', (text, expected) => expect(escapeSarifText(text)).toBe(expected))
+])('escapes only link syntax: %j', (text, expected) => expect(escapeSarifText(text)).toBe(expected))
 
 it('marks a run with gaps as unsuccessful and lists them', () => {
   const setup = { toolVersion: '1', rules: [], results: [], notes: ['n'] }

@@ -85,9 +85,9 @@ describe('native policies', () => {
   })
 
   it.each([
-    [knownList(), 'bad', 'inactive'],
-    [deniedList, 'unknown', 'unknown'],
-  ])('lists a binding whose policy is not available', (policies, tone, state) => {
+    ['missing', knownList(), 'bad', 'inactive'],
+    ['unreadable', deniedList, 'unknown', 'unknown'],
+  ])('lists a binding whose policy is %s', (_, policies, tone, state) => {
     const row = catalog(policies, knownList(binding('a', 'missing'))).policies[0] as CatalogPolicy
     expect(row).toMatchObject({ name: 'missing', ref: null, bindings: [{ id: 'validating/a' }] })
     expect([getPolicyStatus(row).tone, coverageStates(row)[0]]).toEqual([tone, state])

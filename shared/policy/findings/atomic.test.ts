@@ -75,7 +75,7 @@ describe('atomic fields', () => {
     ['pods', 'metadata.labels', null],
     ['deployments', 'spec.replicas', null],
     ['constructor', 'spec.x', null],
-  ])('resolves %s %s to the atomic field %s', (resource, path, expected) => {
+  ])('in %s, the atomic field that contains %s is %s', (resource, path, expected) => {
     expect(findAtomicField(resource, path.split('.'), null)).toBe(expected)
   })
 

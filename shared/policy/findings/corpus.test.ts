@@ -27,10 +27,8 @@ const files = hasCorpus
   : []
 
 /** A manifest is only part of a cluster, so missing objects may exist elsewhere. */
-const unreadableList: ObjectListState = {
-  state: 'unreadable',
-  error: { kind: 'gone', reason: 'NotInDump', message: 'Not included in the snapshot.' },
-}
+const notInSnapshotError = { kind: 'gone', reason: 'NotInDump', message: 'Not included in the snapshot.' } as const
+const unreadableList: ObjectListState = { state: 'unreadable', error: notInSnapshotError }
 const expressions = new ExpressionCache()
 
 function checkFile(file: string) {
@@ -39,7 +37,7 @@ function checkFile(file: string) {
     state: 'known',
     items: objects.filter(object => object.kind === kind),
     staleSince: null,
-    ...(unreadableList.state === 'unreadable' ? { partial: unreadableList.error } : {}),
+    partial: notInSnapshotError,
   })
   return runChecks({
     configurations: {
@@ -115,7 +113,7 @@ describe.skipIf(!hasCorpus)('findings for manifests from public projects', () =>
     ['knative/serving-webhooks.yaml', ['knative']],
     ['aws-load-balancer-controller/webhooks-v2.8.2-adc.yaml', ['aws-load-balancer-controller']],
     ['kubeflow/poddefaults-mutating-webhook.yaml', ['kubeflow']],
-  ])('attributes %s to %j', (file, expected) => {
+  ])('detects that %s belongs to %j', (file, expected) => {
     const objects = loadObjects(file).filter(({ apiVersion }) =>
       String(apiVersion).startsWith('admissionregistration'),
     )

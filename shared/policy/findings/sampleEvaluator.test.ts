@@ -8,6 +8,9 @@ import { SampleEvaluator } from './sampleEvaluator.ts'
 const configMapResource = servedApis.resources.find(({ resource }) => resource === 'configmaps')
 if (configMapResource === undefined) throw new Error('The test cluster does not serve ConfigMaps')
 
+const kubernetesMinor = 36
+
+/** Returns `[field, evaluatedCount, failedCount, example message, operation]` for each expression. */
 function evaluateSamples(spec: string, objects: readonly object[], isCanceled = false) {
   const [object] = parseObjects(`policy: ${spec}`)
   if (object === undefined) throw new Error('Could not parse the test policy')
@@ -17,7 +20,7 @@ function evaluateSamples(spec: string, objects: readonly object[], isCanceled = 
     ref: { resource: { group: 'g', version: 'v1', resource: 'r' }, namespace: '', name: policy.name },
     field,
   })
-  const compiled = new ExpressionCache().compilePolicy(policy, 36)
+  const compiled = new ExpressionCache().compilePolicy(policy, kubernetesMinor)
   const sampleRun = new SampleEvaluator({ getFieldRef, compiled, matchers: [policy.match], params: null })
   for (const overrides of objects) {
     const configMap = {

@@ -42,7 +42,7 @@ function readThroughProxy(path: string): Promise<{ text: string; status: number;
   })
 }
 
-it('runs kubectl as each user and returns failures without throwing', async () => {
+it('runs kubectl as a given user and returns failures without throwing', async () => {
   expect(lines((await cluster.kubectl(['get', 'nodes', '-o', 'name'])).stdout)).toEqual(['node/node-1'])
   const denied = await cluster.kubectl(['get', 'pods'], { user: 'viewer' })
   expect(denied.code).toBe(1)
@@ -73,7 +73,7 @@ it('rejects an unknown field in applied objects', async () => {
 
 it('records and responds to webhook calls by URL or Service', async () => {
   const transport = cluster.webhook.serviceAddress === '' ? 'url' : 'service'
-  const path = '/records/h'
+  const path = '/records/validate'
   const clientConfig =
     transport === 'url'
       ? cluster.webhook.clientConfig(path)
@@ -147,7 +147,7 @@ it('injects faults into watches and other requests', async () => {
   await expect(proxy.addFault({ action: 'status', status: 200 })).rejects.toThrow('from 400 to 599')
 })
 
-it('keeps its address, keys and objects across a restart and a crash', async () => {
+it('keeps objects and accepts the same kubeconfig after a restart or a crash', async () => {
   await cluster.kubectl(['create', 'configmap', 'persistent'])
   for (const shutDown of [() => cluster.takeDown(), () => cluster.crash()]) {
     await shutDown()

@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../realistic.ts'
 
-test('shows who can read a Secret in three actions, and the other Access tabs', async ({
+test('shows who can read a Secret, compares permissions and explains an RBAC denial', async ({
   page,
   openOverview,
 }) => {

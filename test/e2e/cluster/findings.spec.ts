@@ -109,7 +109,7 @@ test('reports an incomplete check to a user who cannot read admission objects', 
   await expectAccessible(page)
 })
 
-test('shows whether a webhook works and how slow it is', async ({ page, open }) => {
+test('reports a wrong CA when testing a webhook, then the latency once the CA is fixed', async ({ page, open }) => {
   const { caBundle } = await cluster.webhook.createService('default', 'hook', '/')
   await cluster.webhook.setResponse('/slow', { allowed: true, delayMs: 1100 })
   const manifest = readFileSync('test/cases/window/webhook-wrong-ca.yaml', 'utf8')

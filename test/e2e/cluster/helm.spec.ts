@@ -4,7 +4,7 @@ import { expect, expectAccessible, realistic, test } from '../realistic.ts'
 const { before, after } = realistic.lastUpgrade
 
 for (const user of ['admin', 'team'] as const)
-  test(`${user} sees what the last Helm upgrade changed in three actions`, async ({ page, openOverview }) => {
+  test(`shows the diff of the last Helm upgrade to the ${user} user`, async ({ page, openOverview }) => {
     await page.setViewportSize({ width: 1440, height: 900 })
     await openOverview(user)
     await sidebar(page).getByRole('link', { name: 'Helm releases' }).click()

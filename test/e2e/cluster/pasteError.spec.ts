@@ -22,7 +22,7 @@ async function getDenialError(cluster: Cluster): Promise<string> {
   return apply()
 }
 
-test('opens the rule behind a kubectl error with a shortcut, a paste and Enter', async ({
+test('opens the rule that caused a pasted kubectl error, including from another context', async ({
   page,
   cluster,
   openOverview,

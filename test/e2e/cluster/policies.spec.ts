@@ -2,9 +2,10 @@ import { goTo } from '../navigation.ts'
 import { expect, expectAccessible, realistic, test } from '../realistic.ts'
 
 const namespace = 'tenant-support-192'
+const warnOnlyPolicy = realistic.policies[15] ?? ''
 const matchingPolicies = realistic.policies.filter(name => name.startsWith('support-'))
 
-test('shows the policies of a namespace, the coverage matrix and the backends', async ({
+test('shows the policies of a namespace, the coverage matrix and a conversion webhook', async ({
   page,
 
   openOverview,
@@ -18,7 +19,7 @@ test('shows the policies of a namespace, the coverage matrix and the backends', 
   await expect(policyItems.first()).toContainText(/Enforced.*matches: example.com\/tenant=support/)
   await page.getByRole('button', { name: /^Show all/ }).click()
   await expect(policyItems.filter({ hasText: /Kubernetes/ })).toHaveCount(matchingPolicies.length)
-  await expect(policyItems.filter({ hasText: realistic.policies[15] ?? '' })).toContainText('Warn only')
+  await expect(policyItems.filter({ hasText: warnOnlyPolicy })).toContainText('Warn only')
   await expect(policyItems.filter({ hasText: 'Pod Security' })).toContainText('Unknown')
   await expectAccessible(page)
 

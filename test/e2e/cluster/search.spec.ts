@@ -50,7 +50,7 @@ test.afterEach(async ({ cluster }) => {
   await cluster.kubectl(['delete', 'deployments', '-A', '-l', 'temporary', '--cascade=foreground'])
 })
 
-test('the palette opens objects and Helm releases by name in two actions', async ({ page, openOverview }) => {
+test('the palette opens objects and Helm releases by name', async ({ page, openOverview }) => {
   await openOverview()
   await openObject(page, 'Certificate', realistic.certificate.name)
   await expect(page).toHaveURL(/\/certificates\/gateways\/public-tls/)
@@ -97,7 +97,7 @@ test('late results never move the selection, and Enter waits for a match', async
   }
 })
 
-test('Overview is green when healthy, and groups failures by their cause', async ({
+test('Overview reports no problems when healthy, and groups failures by their cause', async ({
   page,
   openOverview,
   cluster,

@@ -46,7 +46,7 @@ const pluginScript = `
 process.stderr.write('Open ${loginUrl} to approve <this device>.\\nMFA code: ')
 require('node:readline').createInterface(process.stdin).on('line', code => {
   if (code !== '123456' && code !== 'short') return process.stderr.write('Wrong code. Try again: ')
-  const status = { token: 'admin-token', expirationTimestamp: new Date(Date.now() + (code === 'short' ? 8e3 : 36e5)) }
+  const status = { token: 'admin-token', expirationTimestamp: new Date(Date.now() + (code === 'short' ? 8_000 : 3_600_000)) }
   console.log(JSON.stringify({ ...JSON.parse(process.env.KUBERNETES_EXEC_INFO), status }))
   process.stdin.destroy()
 })`
@@ -122,7 +122,7 @@ test('an exec plugin prompts in the window, can be canceled, and prompts again o
   await expect.poll(async () => (await cluster.kubectl(['get', 'configmap', 'after-expiry'])).code).toBe(0)
 })
 
-test('the installed tarball works through nginx with an intermediate CA and a prompting plugin', async ({
+test('the installed tarball works through nginx with an intermediate CA and an interactive plugin', async ({
   page,
   open,
 }) => {

@@ -90,7 +90,7 @@ test('shows one outage banner in Webhooks', async ({ page, open }) => {
   await expect(page.getByTitle('Median API response time')).toBeHidden()
 })
 
-test('shows the verb, resource and scope of forbidden requests', async ({ page, open }) => {
+test('explains missing permissions in lists, the Overview and the admission views', async ({ page, open }) => {
   await open({ kubeconfig: cluster.userKubeconfig('viewer') })
   await testClusterRow(page).dblclick()
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()

@@ -4,7 +4,7 @@ import { expect, expectAccessible, realistic, test } from '../realistic.ts'
 
 const section = (page: Page, name: string) => page.getByRole('region', { name, exact: true })
 
-test("shows a CRD's versions, schema and conversion webhook in two actions", async ({
+test("opens a CRD from the palette and shows its versions, schema and conversion webhook", async ({
   page,
   openOverview,
 }) => {
@@ -59,7 +59,7 @@ test("shows a failing Pod's root cause once, at the top of Summary", async ({
 }) => {
   const env = [{ name: 'A', valueFrom: { secretKeyRef: { name: 'absent-password', key: 'a' } } }]
   const pod = {
-    ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'needs-secret', namespace: 'shop' } },
+    apiVersion: 'v1', kind: 'Pod', metadata: { name: 'needs-secret', namespace: 'shop' },
     spec: { containers: [{ name: 'app', image: 'example.com/app:1', env }] },
   }
   await cluster.apply(JSON.stringify(pod))

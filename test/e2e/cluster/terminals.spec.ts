@@ -186,8 +186,8 @@ test.describe('terminal output', () => {
     await expect(page.getByRole('dialog')).toContainText('https://evil.example/x')
     await page.keyboard.press('Escape')
     await clickOn('script', ['Control'])
-    await typeLine(page, 'echo on')
-    await expect(screen(page)).toContainText(/on\s*#/)
+    await typeLine(page, 'echo done')
+    await expect(screen(page)).toContainText(/done\s*#/)
     await expect(page.getByRole('dialog')).toHaveCount(0)
   })
 

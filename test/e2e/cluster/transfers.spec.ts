@@ -22,7 +22,7 @@ test.beforeAll(async () => {
     JSON.stringify({
       apiVersion: 'v1',
       kind: 'Pod',
-      metadata: { name: 'files', namespace: 'default' },
+      metadata: { name: 'storage', namespace: 'default' },
       spec: {
         containers: [
           { name: 'main', image: 'i:1', workingDir: folder },
@@ -31,7 +31,7 @@ test.beforeAll(async () => {
       },
     }),
   )
-  await cluster.kubectl(['wait', 'pod/files', '--for=condition=Ready', '--timeout=90s'])
+  await cluster.kubectl(['wait', 'pod/storage', '--for=condition=Ready', '--timeout=90s'])
 })
 test.afterAll(async () => {
   await cluster?.stop()
@@ -53,7 +53,7 @@ async function openPod(page: Page): Promise<void> {
   await page.keyboard.type('pods')
   await expect(page.getByRole('option').first()).toHaveAccessibleName(/^Pods/)
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row', { name: /files/ })).toBeVisible()
+  await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row', { name: /storage/ })).toBeVisible()
   await page.keyboard.press('g')
 }
 
@@ -64,7 +64,7 @@ test('browses a container, downloads a folder and uploads a file with the keyboa
   const app = await open({ kubeconfig: cluster.kubeconfig })
   await openPod(page)
   await page.keyboard.press('Shift+C')
-  const dialog = page.getByRole('dialog', { name: 'Files in files' })
+  const dialog = page.getByRole('dialog', { name: 'Files in storage' })
   const list = dialog.getByRole('listbox', { name: 'Folder contents' })
   await expect(list).toBeFocused()
   const selectedEntry = list.getByRole('option', { selected: true })

@@ -265,7 +265,7 @@ test('edits, resolves conflicts, applies and undoes on an object that changes ev
   }
 })
 
-test('cancels and resumes 500 documents, and requires typed confirmation to undo their namespace', {
+test('cancels and resumes applying 500 documents, and requires typed confirmation when undo deletes their namespace', {
   tag: '@soak',
 }, async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })

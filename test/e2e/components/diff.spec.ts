@@ -31,7 +31,7 @@ test('the N and P keys move to the next and previous change', async ({ page }) =
   }
 })
 
-test('Enter expands one fold of unchanged lines', async ({ page }) => {
+test('Enter expands one collapsed block of unchanged lines', async ({ page }) => {
   const folds = differences(page).getByRole('button', { name: /unchanged lines/ })
   await expect(folds).toHaveCount(2)
   await folds.first().press('Enter')

@@ -28,7 +28,7 @@ const objects = [
   ]).flat(),
 ]
 
-test('collapses 200 webhooks and 50 policies and supports keyboard navigation', async ({ page, render }) => {
+test('collapses unmatched steps among 200 webhooks and 50 policies, and supports keyboard navigation', async ({ page, render }) => {
   const { steps } = traceRequest(createRequest(), {
     ...createClusterState({ objects }),
     webhookResponse: () => ({ type: 'answered', allowed: true }),

@@ -10,7 +10,7 @@ import { defineDesktopTests } from './desktopTests.ts'
 test.describe('Electron mock', () => {
   defineDesktopTests(startOnMock)
 
-  test('moves a window from a disconnected display to the remaining one and keeps its size', async () => {
+  test('restores an off-screen window, rejects unmocked APIs and exposes only the preload API', async () => {
     const home = await mkdtemp(join(tmpdir(), 'gatehouse-desktop-'))
     const folder = settingsFolder(isolatedEnv(home), process.platform)
     await mkdir(folder, { recursive: true })

@@ -9,7 +9,7 @@ test.describe('real Electron', () => {
   test.skip(electronBinary() === null, 'the Electron binary has not been downloaded')
   defineDesktopTests(startOnElectron)
 
-  test('survives a worker that exhausts the largest heap that Gatehouse allows', async () => {
+  test('keeps running when a worker runs out of memory at the maximum heap size', async () => {
     const desktop = await startOnElectron()
     const code = await desktop.evaluate((_electron, maxOldGenerationSizeMb) => {
       const { Worker } = process.getBuiltinModule('node:worker_threads')

@@ -32,7 +32,7 @@ async function installApp(): Promise<{ home: string; appImage: string; start(): 
   return { home, appImage, start: () => startOnMock({ home, env: packagedEnv }) }
 }
 
-test('a build without a feed offers the CLI but no update check', async () => {
+test('a build without an update feed offers CLI setup but no update check', async () => {
   const { start, appImage } = await installApp()
   const desktop = await start()
   await stubMessageBoxes(desktop, 0)

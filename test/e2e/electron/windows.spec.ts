@@ -22,6 +22,11 @@ const test = base.extend<{ cluster: ShellCluster }>({
 
 test.skip(process.platform === 'win32', 'the mock can simulate another OS only on POSIX')
 
+/** Button indexes in the native message boxes. */
+const cancelButton = 0
+const quitButton = 1
+const openLinkButton = 2
+
 const terminal = (page: Page) => page.locator('[data-terminal]')
 const tabTitles = (page: Page) => openTabs(page).getByRole('link')
 const openCorpContext = (page: Page) => page.getByRole('row', { name: /^corp/ }).dblclick()
@@ -84,11 +89,11 @@ test('Linux: opens, uses and restores two windows on a small Wayland screen', as
     await expect
       .poll(readSavedTabs)
       .toEqual([expect.stringContaining('/webhooks'), expect.stringContaining('/policies')])
-    await stubMessageBoxes(desktop, 0)
+    await stubMessageBoxes(desktop, cancelButton)
     await goToView(first, 'Control')
     await first.keyboard.press('Control+q')
     await expectQuitConfirmation(desktop)
-    await stubMessageBoxes(desktop, 1)
+    await stubMessageBoxes(desktop, quitButton)
     await quitCleanly(desktop)
   })
   await testWindowRestore(await startOnMock({ home: cluster.home, env }))
@@ -113,8 +118,8 @@ async function testTerminalLink(desktop: Desktop, link: string): Promise<void> {
     Object.assign(shell, { opened, openExternal: async (url: string) => opened.push(url) })
   }, null)
   for (const [button, opened] of [
-    [0, []],
-    [2, [link]],
+    [cancelButton, []],
+    [openLinkButton, [link]],
   ] as const) {
     await stubMessageBoxes(desktop, button)
     const position = { x: 40, y: 8 }
@@ -176,13 +181,13 @@ async function testWindowRestore(desktop: Desktop): Promise<void> {
 
   await test.step('prompts for confirmation before the last window closes', async () => {
     await openShell(desktop.page)
-    await stubMessageBoxes(desktop, 0)
+    await stubMessageBoxes(desktop, cancelButton)
     await desktop.evaluate(({ BrowserWindow }) => {
       for (const window of BrowserWindow.getAllWindows()) window.close()
     }, null)
     await expectQuitConfirmation(desktop)
     await expect.poll(() => getWindows(desktop)).toHaveLength(1)
-    await stubMessageBoxes(desktop, 1)
+    await stubMessageBoxes(desktop, quitButton)
     await quitCleanly(desktop)
   })
 }
@@ -200,7 +205,7 @@ test('macOS: handles terminal shortcuts and keeps running without a window', asy
   await openCorpContext(page)
   await openShell(page)
 
-  await test.step('⌘⇧C in a terminal does not leave the view', async () => {
+  await test.step('⌘⇧C in a terminal does not navigate away', async () => {
     await page.keyboard.press('Meta+Shift+C')
     await page.keyboard.press('Meta+Equal')
     await expect.poll(() => getWindows(desktop)).toMatchObject([{ zoomLevel: 0.5 }])
@@ -225,10 +230,10 @@ test('macOS: handles terminal shortcuts and keeps running without a window', asy
     page = await desktop.nextWindow(() => clickMenuItem(desktop, 'settings'))
     await expect(page).toHaveURL(/#\/settings/)
     await closeWindow(page)
-    await stubMessageBoxes(desktop, 0)
+    await stubMessageBoxes(desktop, cancelButton)
     await desktop.evaluate(({ app }) => app.quit(), null)
     await expectQuitConfirmation(desktop)
   })
-  await stubMessageBoxes(desktop, 1)
+  await stubMessageBoxes(desktop, quitButton)
   await quitCleanly(desktop)
 })

@@ -36,7 +36,7 @@ test('distinguishes contexts with similar cloud provider names', async ({ page, 
   const view = page.locator('[data-view-active]')
   const tiles = page.getByRole('navigation', { name: 'Contexts' }).locator('[data-context-color]')
 
-  await test.step('shows distinct names, and tiles do not change when more contexts open', async () => {
+  await test.step('shows distinct names, and keeps initials and colors stable as more contexts open', async () => {
     await page.getByRole('grid').getByText(labels[0], { exact: true }).click()
     await expect(page.getByRole('textbox', { name: 'Alias' })).toBeVisible()
     for (const label of labels)
@@ -58,7 +58,7 @@ test('distinguishes contexts with similar cloud provider names', async ({ page, 
     expect(new Set(colors).size).toBe(4)
   })
 
-  await test.step('finds an object without its kind or cluster in three actions', async () => {
+  await test.step('finds an object by name across contexts in the palette', async () => {
     await page.keyboard.press('ControlOrMeta+k')
     await dialog.getByRole('combobox').fill('frontend-external')
     const searchResult = (label: string): Locator =>

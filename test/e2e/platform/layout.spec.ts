@@ -184,15 +184,15 @@ test.describe('on a cluster with problems', () => {
         await expect(page.getByRole('list', { name: 'Problems' }).getByRole('button').nth(row)).toBeFocused()
       }
     })
-    await test.step('the sidebar shows long kinds in full', async () => {
+    await test.step('the sidebar does not truncate long kind names', async () => {
       await sidebar(page).getByRole('textbox').fill('ValidatingAdmissionPolicy')
       const name = sidebar(page).getByText('ValidatingAdmissionPolicyBindings')
-      expect(await name.evaluate(text => text.scrollWidth - text.clientWidth)).toBe(0)
+      expect(await name.evaluate(element => element.scrollWidth - element.clientWidth)).toBe(0)
     })
   })
 })
 
-test('the checker detects each kind of layout problem', async ({ page }) => {
+test('findLayoutProblems detects each kind of layout problem', async ({ page }) => {
   const wideParagraph = '<p style="width: 3000px">Wide</p>'
   for (const [html, problem] of [
     ['<button>One</button><button style="margin-left: -9px">Two</button>', '"One" overlaps "Two"'],

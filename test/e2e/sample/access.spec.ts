@@ -4,7 +4,7 @@ import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
 import { expect, test } from '../fixtures.ts'
 import { goTo } from '../navigation.ts'
 
-test('shows a row for each scope of a subject’s verbs', async ({ page, open }) => {
+test('shows a subject’s cluster-wide and namespaced verbs in separate rows', async ({ page, open }) => {
   const file = `${import.meta.dirname}/../../cases/window/access-merged-verbs.yaml`
   await open({ args: ['--snapshot', file, '--assume-complete'] })
   await expect(page.getByRole('heading', { name: /^Overview of/ })).toBeVisible()

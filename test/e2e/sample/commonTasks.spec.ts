@@ -22,7 +22,7 @@ test('navigates with lists, the palette and shortcuts', async ({ page, open }) =
     await expect(page.getByRole('dialog')).toHaveCount(0)
   })
 
-  await test.step('find works as soon as the YAML opens, and the palette offers no unrelated action', async () => {
+  await test.step('searches the YAML as soon as it opens, and the palette does not match "team" to "theme"', async () => {
     await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
     await page.keyboard.press('j')
     await page.keyboard.press('y')
@@ -72,7 +72,7 @@ test('navigates with lists, the palette and shortcuts', async ({ page, open }) =
     await expect(page.getByRole('dialog')).toHaveCount(0)
   })
 
-  await test.step('a Secret hides its values until they are revealed', async () => {
+  await test.step('a Secret has a button that reveals its values', async () => {
     await goTo(page, 'l/core/v1/secrets')
     const secrets = page.getByRole('grid', { name: 'Secrets' })
     await secrets.getByRole('row').nth(1).click()
@@ -144,7 +144,7 @@ test('shows object tabs and admission views', async ({ page, open }) => {
   })
 })
 
-test("lists the sample cluster's kinds without errors", async ({ page, open }) => {
+test("loads a selection of the sample cluster's resource lists", async ({ page, open }) => {
   await open()
   const nav = page.getByRole('navigation', { name: 'Cluster' })
   await expect(nav.getByRole('link', { name: /^Pods/ })).toBeVisible()

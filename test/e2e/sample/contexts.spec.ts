@@ -117,9 +117,9 @@ test('loads and reloads kubeconfig files', async ({ page, open }) => {
 
 test('filters and navigates 500 contexts from 20 files by keyboard', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
-  const files = Array.from({ length: 20 }, (_, file) => join(folder, `team-${file}`))
-  for (const [file, path] of files.entries()) {
-    const names = Array.from({ length: 25 }, (_, index) => `c-${file}-${index}`)
+  const files = Array.from({ length: 20 }, (_, index) => join(folder, `team-${index}`))
+  for (const [fileIndex, path] of files.entries()) {
+    const names = Array.from({ length: 25 }, (_, index) => `c-${fileIndex}-${index}`)
     await writeFile(path, kubeconfig(names.map(name => ({ name, server: 'https://127.0.0.1:1' }))))
   }
   await open({ kubeconfig: files.join(':') })
@@ -201,7 +201,7 @@ test('keeps a context open and shows a notice when its kubeconfig entry changes 
   newServer.close()
 })
 
-test('rejects a reused link and restores tabs after a restart', async ({ page, open, context }) => {
+test('rejects a reused one-time link and restores tabs after a restart', async ({ page, open, context }) => {
   const dataFolder = await mkdtemp(join(tmpdir(), 'restart-'))
   const app = await open({ dataFolder })
   await openPods(page)
@@ -251,7 +251,7 @@ test('accepts a new token in an open tab', async ({ page }) => {
   }
 })
 
-test('distinguishes contexts with the same name in the rail, the title and lists', async ({ page, open }) => {
+test('distinguishes contexts with the same name in the navigation rail, the header and lists', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
   const [serverA, serverB] = [await startMinimalServer(), await startMinimalServer()]
   const files = [join(folder, 'one'), join(folder, 'other')]

@@ -39,13 +39,11 @@ test('shows requests and the log, and saves a support bundle', async ({ page, op
     await expectAccessible(page)
     await page.getByRole('button', { name: 'Pause' }).click()
     // Renderer errors are logged, so this adds a line while the log is paused.
-    const dispatchError = () =>
-      page.evaluate(() => {
+    await page.evaluate(() => {
         void Promise.reject(new Error('test error')).catch(error =>
           window.dispatchEvent(new ErrorEvent('error', { error, message: error.message })),
         )
       })
-    await dispatchError()
     await page.getByRole('textbox', { name: 'Filter the log' }).fill('context ready')
     await expect(log.getByRole('listitem')).toHaveCount(1)
     await page.getByRole('textbox', { name: 'Filter the log' }).fill('no such line')
@@ -55,7 +53,7 @@ test('shows requests and the log, and saves a support bundle', async ({ page, op
     await expect(log).toContainText('context ready')
   })
 
-  await test.step('previews a support bundle, and saves exactly that content', async () => {
+  await test.step('previews a support bundle, and saves the previewed content', async () => {
     await openTab(page, 'Support bundle')
     const files = page.getByRole('list', { name: 'Bundle files' })
     await expect(files.getByRole('button')).toHaveCount(7)

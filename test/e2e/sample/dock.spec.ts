@@ -6,16 +6,20 @@ const dock = (page: Page) => page.getByRole('region', { name: 'Dock' })
 const tabs = (page: Page) => dock(page).getByRole('tab')
 const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' })
 
-test('the dock works by keyboard and manages the focus', async ({ page, open }) => {
+async function openFirstPodLogs(page: Page): Promise<void> {
+  await pods(page).focus()
+  await page.keyboard.press('g') // Select the first row.
+  await page.keyboard.press('l') // Show its logs.
+}
+
+test('the dock supports keyboard navigation and manages focus', async ({ page, open }) => {
   await open()
 
-  await test.step('opens, resizes, returns the focus and survives a reload, by keyboard', async () => {
+  await test.step('opens, resizes, returns focus to the list and is restored after a reload', async () => {
     await openPods(page)
     await expect(pods(page).getByRole('row').nth(2)).toBeVisible()
     await expect(dock(page)).toHaveCount(0)
-    await pods(page).focus()
-    await page.keyboard.press('g')
-    await page.keyboard.press('l')
+    await openFirstPodLogs(page)
     await expect(tabs(page)).toHaveCount(1)
     await expect(dock(page)).toContainText('Sample cluster')
     await expect(dock(page)).toContainText(/[1-9][\d,]* lines(?!\/s)/)
@@ -75,9 +79,7 @@ test('the dock works by keyboard and manages the focus', async ({ page, open }) 
   await test.step('moves focus out of the dock when the palette opens a view', async () => {
     await openPods(page)
     await expect(pods(page).getByRole('row').nth(2)).toBeVisible()
-    await pods(page).focus()
-    await page.keyboard.press('g')
-    await page.keyboard.press('l')
+    await openFirstPodLogs(page)
     await expect(dock(page).locator(':focus')).toHaveCount(1)
     await runCommand(page, 'deployments')
     await expect(page.getByRole('grid', { name: 'Deployments' }).getByRole('row').nth(2)).toBeVisible()

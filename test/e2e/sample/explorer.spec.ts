@@ -103,7 +103,7 @@ test('the API explorer supports watches, schemas and writes', async ({ page, ope
     await expect(stream).toContainText('200 ended')
   })
 
-  await test.step('the schema tree works by keyboard, and its fields can be searched', async () => {
+  await test.step('navigates the schema tree by keyboard and searches its fields', async () => {
     await openExplorer(page, '?tab=schema&kind=apps%2Fv1%2FDeployment')
     const tree = page.getByRole('tree', { name: 'Fields of Deployment' })
     const spec = tree.getByRole('treeitem', { name: /^spec/ })

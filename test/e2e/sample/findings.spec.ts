@@ -4,7 +4,7 @@ test('lists, filters and groups findings', async ({ page, open, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await open()
 
-  await test.step('findings work by keyboard, can be filtered, and link to their objects and fixes', async () => {
+  await test.step('supports keyboard navigation, filtering and copying a fix', async () => {
     const nav = page.getByRole('navigation', { name: 'Cluster' })
     await nav.getByRole('link', { name: 'Findings' }).click()
     const list = page.getByRole('listbox', { name: 'Findings' })
@@ -32,7 +32,7 @@ test('lists, filters and groups findings', async ({ page, open, context }) => {
     expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('+  namespaceSelector:')
   })
 
-  await test.step('groups findings with the same title and opens each of them', async () => {
+  await test.step('groups findings with the same title and switches between them', async () => {
     await page.getByRole('button', { name: /\d+ high/ }).click()
     await page
       .getByRole('option', { name: /\d findings/ })
@@ -47,7 +47,7 @@ test('lists, filters and groups findings', async ({ page, open, context }) => {
     await expect(page.getByRole('button', { name: /Finding 2 of/ })).toBeVisible()
   })
 
-  await test.step('shows the detected engines', async () => {
+  await test.step('shows the detected policy engines', async () => {
     await page.getByRole('tab', { name: /Engines/ }).click()
     await expect(page.getByText(/Detected by .*cert-manager/)).toBeVisible()
     await expectAccessible(page)

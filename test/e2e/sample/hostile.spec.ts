@@ -55,23 +55,23 @@ test.beforeEach(async ({ page }) => {
     throw new Error(`a dialog opened: ${dialog.message()}`)
   })
   await page.addInitScript(() => {
-    const state = window as { longest?: number }
-    state.longest = 0
+    const state = window as { longestMs?: number }
+    state.longestMs = 0
     new PerformanceObserver(list => {
-      for (const { duration } of list.getEntries()) state.longest = Math.max(state.longest ?? 0, duration)
+      for (const { duration } of list.getEntries()) state.longestMs = Math.max(state.longestMs ?? 0, duration)
     }).observe({ type: 'longtask', buffered: true })
   })
 })
 
 /** Reports the longest task since the previous report. */
 async function reportLongestTask(page: Page, id: string): Promise<void> {
-  const longest = await page.evaluate(() => {
-    const state = window as { longest?: number }
-    const { longest = 0 } = state
-    state.longest = 0
-    return longest
+  const longestMs = await page.evaluate(() => {
+    const state = window as { longestMs?: number }
+    const { longestMs = 0 } = state
+    state.longestMs = 0
+    return longestMs
   })
-  reportBudget(`page.longest-task.${id}`, longest, 'ms', maxTaskMs)
+  reportBudget(`page.longest-task.${id}`, longestMs, 'ms', maxTaskMs)
 }
 
 /** Opens a tab of the current object, and waits for the parts of it that load separately. */

@@ -40,7 +40,7 @@ test('customizes a list with columns, filters and selectors', async ({ page, ope
     await page.getByRole('textbox', { name: 'Filter Pods' }).clear()
   })
 
-  await test.step('label and field selectors complete by keyboard', async () => {
+  await test.step('autocompletes label and field selectors', async () => {
     await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
     await page.getByRole('button', { name: 'Selectors' }).press('Enter')
     const label = page.getByRole('combobox', { name: 'Label selector' })
@@ -67,7 +67,7 @@ test('customizes a list with columns, filters and selectors', async ({ page, ope
 test('offers actions on rows', async ({ page, open }) => {
   await open()
 
-  await test.step('a Pod has a short menu, and the details pane shows why it crashes', async () => {
+  await test.step('shows the context menu and last exit code of a crashing Pod', async () => {
     await openPods(page)
     const row = page.getByRole('row', { name: /CrashLoopBackOff/ })
     const details = page.getByRole('complementary', { name: 'Row details' })

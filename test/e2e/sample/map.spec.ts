@@ -67,7 +67,7 @@ test('navigates the map of an object', async ({ page, open }) => {
     await expect(page).toHaveURL(/replicasets\/shop\/cart-/)
   })
 
-  await test.step('a policy and a namespace show the problems that they cause or contain', async () => {
+  await test.step('a policy shows the problems it causes, and a namespace shows those it contains', async () => {
     const cause = page.getByRole('note', { name: 'Cause' })
     await goTo(page, 'o/admissionregistration.k8s.io/v1/validatingadmissionpolicies/_/no-latest-tag')
     await expect(cause).toContainText('Affects Deployment catalog')
@@ -143,7 +143,7 @@ const ownedConfigMap = (name: string, owner: string) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: {
-    ...{ name, uid: name, namespace: 'demo', labels: { 'app.kubernetes.io/instance': markup } },
+    name, uid: name, namespace: 'demo', labels: { 'app.kubernetes.io/instance': markup },
     ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name: owner, uid: owner }],
   },
 })

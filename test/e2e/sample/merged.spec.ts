@@ -49,7 +49,7 @@ async function showCurrentContextOnly(page: Page): Promise<void> {
   await expect(contextStatus(page)).toHaveCount(0)
 }
 
-test('a merged list tolerates failing contexts', async ({ page, open }) => {
+test('a multi-context list tolerates failing contexts', async ({ page, open }) => {
   await openContexts(page, open, 'east', 'west', 'dead', 'login', 'denied', 'notFound', 'silent')
 
   await test.step('shows the status of each context while the others stay live', async () => {
@@ -95,10 +95,10 @@ test('a merged list tolerates failing contexts', async ({ page, open }) => {
   })
 })
 
-test('adds and removes the contexts of a merged list', async ({ page, open }) => {
+test('adds and removes the contexts of a multi-context list', async ({ page, open }) => {
   await openContexts(page, open, 'east', 'west')
 
-  await test.step('has a URL, filters by context, and opens an object in its own context', async () => {
+  await test.step('adds a context from the URL, filters by context, and opens an object in its own context', async () => {
     await expect(page).toHaveURL(/#\/c\/.*\/l\/core\/v1\/pods/)
     const westHash = new URL(page.url()).hash
     const parseContextId = (hash: string) => decodeURIComponent(hash.split('/')[2] ?? '')

@@ -186,7 +186,7 @@ test('kinds with the same name show their API group', async ({ page, open }) => 
     await expect(page.getByRole('option', { name: `main Cluster · ${group}` })).toBeVisible()
 })
 
-test('stored key overrides replace the default keys', async ({ page, open }) => {
+test('custom shortcuts in settings.json replace the defaults', async ({ page, open }) => {
   const dataFolder = test.info().outputPath('home')
   const folder = settingsFolder(isolatedEnv(dataFolder), process.platform)
   await mkdir(folder, { recursive: true })

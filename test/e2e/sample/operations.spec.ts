@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo } from '../navigation.ts'
 
-test('opens the dialogs of a Deployment and scales it', async ({ page, open }) => {
+test('opens the action dialogs of a Deployment, then scales and restarts it', async ({ page, open }) => {
   await open()
 
   await test.step('the Delete, Labels and Scale dialogs work by keyboard', async () => {
@@ -144,7 +144,7 @@ test('labels two rows at once and deletes one with its dependents, by keyboard',
 test('runs node operations by keyboard', async ({ page, open }) => {
   await open()
 
-  await test.step('cordons, drains and uncordons a node, and offers the actions that fit its state', async () => {
+  await test.step('cordons, drains and uncordons a node, and switches between Cordon and Uncordon', async () => {
     await goTo(page, 'o/core/v1/nodes/_/mill-b1/summary')
     await expect(activeView(page).getByRole('button', { name: 'Cordon' })).toBeVisible()
     await runAction(page, 'Cordon')
@@ -194,7 +194,7 @@ test('runs node operations by keyboard', async ({ page, open }) => {
   })
 })
 
-test('a stuck Namespace links to its blocker, and is deleted when that finalizer is removed', async ({
+test('a stuck Namespace links to the object that blocks it, and is deleted once its finalizer is removed', async ({
   page,
   open,
 }) => {

@@ -10,7 +10,7 @@ test('finds the cause of a pasted error', async ({ page, open }) => {
   await open()
   await expect(page.getByRole('region', { name: 'Problems' })).toBeVisible()
 
-  await test.step('opens the rule of a pasted denial, also after the view was filtered', async () => {
+  await test.step('opens the rule that caused a denial, even if a filter hides its policy', async () => {
     await pasteError(page, denial)
     await expect(firstResult(page)).toContainText(/Policy no-latest-tag.*Validation 1 of 1/)
     await expectAccessible(page)
@@ -50,7 +50,7 @@ test('finds the cause of a pasted error', async ({ page, open }) => {
     await expectAccessible(page)
   })
 
-  await test.step('explains RBAC errors, missing objects and unrecognized text without searching', async () => {
+  await test.step('explains RBAC errors, missing policies, and unrecognized or oversized text', async () => {
     await pasteError(
       page,
       'secrets is forbidden: User "dev" cannot list resource "secrets" in API group "" in the namespace "shop"',

@@ -139,7 +139,7 @@ const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp]
 ]
 
 // These two tests use `baseTest`, because the `open` fixture fails a test on any page error.
-baseTest('the CSP blocks forbidden operations and the page monitor reports them', async ({ page }) => {
+baseTest('the CSP blocks forbidden operations and collectPageErrors reports them', async ({ page }) => {
   const errors = await collectPageErrors(page)
   const app = await startApp()
   try {
@@ -163,7 +163,7 @@ baseTest('the CSP blocks forbidden operations and the page monitor reports them'
   }
 })
 
-baseTest('the page monitor reports a remote request that no CSP blocks', async ({ page }) => {
+baseTest('collectPageErrors reports a remote request that no CSP blocks', async ({ page }) => {
   const errors = await collectPageErrors(page)
   await page.route('http://127.0.0.1:9/', route =>
     route.fulfill({ contentType: 'text/html', body: `<img src="${externalOrigin()}/seen.png">` }),
@@ -182,7 +182,7 @@ test('the page exposes no Node.js or backend globals, and its URL has no token',
   expect(await page.evaluate(() => [document.cookie, localStorage.length])).toEqual(['', expect.any(Number)])
 })
 
-test('the page is granted no permissions', async ({ page, open, context }) => {
+test('the page is granted no permissions other than storage-access', async ({ page, open, context }) => {
   await context.clearPermissions()
   await open()
   await openPods(page)
@@ -210,7 +210,7 @@ test('the page is granted no permissions', async ({ page, open, context }) => {
   expect(states.filter(state => state.endsWith('granted') && !state.startsWith('storage-access'))).toEqual([])
 })
 
-test('the page cannot be embedded in a frame', async ({ page, open }) => {
+test('the CSP forbids framing, unsafe sources and wildcards', async ({ page, open }) => {
   const app = await open({})
   const headers = await page.request.get(new URL('/', app.url).href).then(response => response.headers())
   expect(headers['content-security-policy']).toContain("frame-ancestors 'none'")

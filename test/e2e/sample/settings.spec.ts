@@ -78,7 +78,7 @@ test('shows every Settings section', async ({ page, open }) => {
     await expect(grid.getByRole('row', { name: /^dev read-only/ })).toHaveCount(0)
   })
 
-  await test.step('nothing is cut off at 200% zoom or at 1024 × 700', async () => {
+  await test.step('sections do not scroll horizontally at 200% zoom or at 1024 × 700', async () => {
     // 512 × 350 is equivalent to 1024 × 700 at 200% zoom.
     for (const size of [
       { width: 512, height: 350 },

@@ -34,7 +34,7 @@ test('shows loading progress and can be canceled', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'snapshots-'))
   await mkdir(join(folder, 'large'))
   const podsYaml = Array.from({ length: 20_000 }, (_, index) => pod(`pod-${index}`)).join('---\n')
-  for (let file = 0; file < 12; file++) await writeFile(join(folder, 'large', `${file}.yaml`), podsYaml)
+  for (let index = 0; index < 12; index++) await writeFile(join(folder, 'large', `${index}.yaml`), podsYaml)
   await open({ kubeconfig: await writeKubeconfig(folder) })
   await page.getByRole('button', { name: 'Open snapshot…' }).click()
   await page.getByRole('dialog').getByRole('combobox').fill(join(folder, 'large'))

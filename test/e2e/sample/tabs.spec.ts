@@ -83,7 +83,7 @@ test('lists keep their state', async ({ page, open }) => {
     await expect(pods(page).getByRole('row', { selected: true })).toHaveCount(1)
   })
 
-  await test.step('j starts at the first row, and returning to a kind restores its list', async () => {
+  await test.step('the j key moves to the first row, and returning to a kind restores its list', async () => {
     await page.keyboard.press('ControlOrMeta+2')
     await expect(page.getByRole('heading', { name: 'west', level: 1, exact: true })).toBeVisible()
     // Wait for all rows, because later ones can be sorted above the first.

@@ -14,7 +14,7 @@ const test = base.extend<{ app: App }>({
   },
 })
 
-test('New window opens a browser tab that keeps its own tabs across a reload', async ({ page, app }) => {
+test('the New window command opens a second page, and each page keeps its own tabs after a reload', async ({ page, app }) => {
   await page.goto(app.url)
   await openPods(page)
   const [secondPage] = await Promise.all([page.waitForEvent('popup'), runCommand(page, 'new window')])

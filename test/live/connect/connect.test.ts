@@ -169,7 +169,7 @@ testBothClients('shows a device code while the plugin waits', client => {
   return expectRows(client, config, { onOutput: ['WXYZ-1234', () => fs.rmSync(waitFile)] })
 })
 
-testBothClients('continues when a helper keeps standard error open', client => {
+testBothClients('continues when a background process of the plugin keeps standard error open', client => {
   const waitFile = writeTempFile('')
   const config = directConfig(execUser(`(${whileExists(waitFile)}) >/dev/null & ${signInScript}`))
   return expectRows(client, config, { onOutput: ['kube-system', () => fs.rmSync(waitFile)] })
@@ -251,7 +251,7 @@ testBothClients('reads a duplicate key, a stray client key and a trailing docume
 })
 
 for (const [name, user] of Object.entries({ token: admin, plugin: execUser('exit 1') })) {
-  testBothClients(`uses no ${name} over plain HTTP`, async client => {
+  testBothClients(`sends no ${name} credentials over plain HTTP`, async client => {
     const authHeaders = new Set<string | undefined>()
     const record: Route = (request, _response, forward) =>
       authHeaders.add(request.headers.authorization) && forward()

@@ -119,7 +119,7 @@ describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, (
   afterAll(async () => {
     for (const [id, group] of Map.groupBy(timings, time => time.id)) {
       const sorted = group.toSorted((a, b) => a.seconds - b.seconds)
-      for (const [name, time] of Object.entries({ p50: sorted[sorted.length >> 1], max: sorted.at(-1) }))
+      for (const [name, time] of Object.entries({ p50: sorted[Math.floor(sorted.length / 2)], max: sorted.at(-1) }))
         if (time) reportFigure(`diagnosis.${id}.${name}`, time.seconds.toFixed(1), 's', String(time.goal))
     }
     stream?.[Symbol.dispose]()
@@ -156,7 +156,7 @@ describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, (
 
       it('is reported as one problem that identifies the broken object', () =>
         waitForDiagnosis(run, 'detect'))
-      it('has the same status everywhere', () => waitForAgreement(run))
+      it('has the same status in every view', () => waitForAgreement(run))
       it('clears after the repair', () => repair().then(() => waitForDiagnosis(run, 'clear')))
     })
   })

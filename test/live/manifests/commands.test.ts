@@ -139,7 +139,7 @@ describe('manifest input', () => {
     expect(audit).toMatchObject({ code: 1, stdout: expect.stringContaining('2 policies, 1 finding') })
   })
 
-  it('reads folders, -R, globs, lists and standard input in the same order as kubectl', async () => {
+  it('reads folders, -R, globs, path lists and standard input in the same order as kubectl', async () => {
     for (const [index, name] of ['tree/a.yaml', 'tree/a/b.yaml', 'tree/z.yml'].entries())
       await write(name, configMap(`tree-${index}`))
     const input = configMap('piped')
@@ -251,7 +251,7 @@ describe('manifest input', () => {
     ],
     ['diff -f a.yaml -f -', '600,000 keys and values', '- a: 1\n'.repeat(manifestLimits.nodes / 3 - 1)],
     ['trace -f -', 'the limit is 15 MB', '#'.repeat(manifestLimits.bytes + 1)],
-  ])('rejects %s', async (command, message, input) => {
+  ])('"%s" fails with the error "%s"', async (command, message, input) => {
     expect(await gatehouse(command, { input })).toMatchObject({
       code: 2,
       stdout: '',
@@ -259,7 +259,7 @@ describe('manifest input', () => {
     })
   })
 
-  it.each(['yaml', 'json'])('keeps 64-bit integers in %s exact', async extension => {
+  it.each(['yaml', 'json'])('preserves 64-bit integers in a .%s file', async extension => {
     const file = `large-integer.${extension}`
     const spec = { terminationGracePeriodSeconds: 2n ** 53n + 1n, containers: [{ name: 'a', image: 'a' }] }
     await write(file, JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec }))
@@ -320,8 +320,8 @@ spec:
       (await client.open('tables.yaml', { objects: [{ context, ref }] }).until(({ text }) => text !== null))
         .text ?? '',
     editor: (await client.open('writes.draft', draft).until(() => true)).text,
-    tab: createYamlDocument(object, true).text,
-    fix: createObjectDiff(object).after,
+    yamlTab: createYamlDocument(object, true).text,
+    suggestedFix: createObjectDiff(object).after,
   }
   for (const [name, input] of Object.entries(exports)) {
     expect.soft(parseObjects(input), name).toMatchObject([object])

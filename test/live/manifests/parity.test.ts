@@ -82,7 +82,7 @@ describe.each(['corpus', 'suites'])('published manifests in %s', name => {
   const source = join(sharedFolder, name)
   requireFile(source, `set GATEHOUSE_SHARED to a folder that contains ${name}/`)
 
-  it('have the values that kubectl reads, unless kubectl would lose part of the file', async () => {
+  it('parse to the same values as in kubectl, unless kubectl would ignore part of the file', async () => {
     const unpackedFolder = join(folder, name)
     for (const archive of globSync(join(source, '*.tar.gz'))) {
       const target = join(unpackedFolder, basename(archive, '.tar.gz'))
@@ -165,13 +165,13 @@ it('splits streams and expands Lists as kubectl does', async () => {
 
 it('prints and edits YAML that reads back unchanged in Gatehouse and kubectl', async () => {
   const random = new SeededRandom(seed)
-  const text = (): string => trickyString(random)
+  const randomText = (): string => trickyString(random)
   const objects = Array.from({ length: isSoak ? 600 : 150 }, (_, index) => ({
     ...baseObject,
     spec: {
-      [text()]: [text(), { [text()]: text() }],
+      [randomText()]: [randomText(), { [randomText()]: randomText() }],
       ['k'.repeat(index * (isSoak ? 3 : 12))]: [2n ** 53n + 1n, 1e21, 1e-7, null],
-      z: text(),
+      z: randomText(),
     },
   }))
   const originals = ['z: a', "z: 'a'", 'z: |\n    a', 'z: >-\n    a\n    b', '{z: a}']

@@ -29,7 +29,7 @@ export function resourceInfo(
   kind: string,
   { namespaced = true, subresources = [] as readonly (readonly [string, string])[] } = {},
 ): ResourceInfo {
-  const [group = '', version = ''] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion]
+  const [group = '', version = ''] = String(apiVersion).includes('/') ? apiVersion.split('/') : ['', apiVersion]
   return {
     group,
     version,

@@ -69,7 +69,7 @@ const fastClock: Clock = {
 
 const sessions: AuditSession[] = []
 afterEach(() => {
-  for (const item of sessions.splice(0)) item.close()
+  for (const session of sessions.splice(0)) session.close()
 })
 
 interface RunOptions {
@@ -179,10 +179,10 @@ it.each([
     let canceledAt = 0
     const session = await runAudit([slowPolicy, binding, namespace, ...configMaps(20_000)], {
       clock,
-      onChange: item => {
-        if (canceledAt > 0 || item.view().done === 0) return
+      onChange: audit => {
+        if (canceledAt > 0 || audit.view().done === 0) return
         canceledAt = performance.now()
-        item.cancel()
+        audit.cancel()
       },
     })
     const durationMs = performance.now() - canceledAt

@@ -19,44 +19,44 @@ const limits = policy('limits', { paramKind: { apiVersion: 'rules/v1', kind: 'Li
 it.each<
   [string, readonly string[] | null, readonly KubeObject[] | null, readonly ObjectListState[], string | null]
 >([
-  ['all policies when none exist', null, null, [loaded(), { state: 'notServed' }], null],
-  ['an existing policy', ['limits'], null, [loaded(limits)], null],
-  ['a policy in the draft', ['new'], [policy('new')], [loaded(limits)], null],
-  ['missing policies', ['limits', 'a', 'b'], null, [loaded(limits)], 'Policy not found: “a”, “b”.'],
-  ['a policy when a list is unreadable', ['a'], null, [loaded(limits), unreadable], null],
-  ['a policy when a list is still loading', ['a'], null, [loaded(limits), { state: 'loading' }], null],
+  ['accepts selecting all policies when none exist', null, null, [loaded(), { state: 'notServed' }], null],
+  ['accepts an existing policy', ['limits'], null, [loaded(limits)], null],
+  ['accepts a policy in the draft', ['new'], [policy('new')], [loaded(limits)], null],
+  ['rejects missing policies', ['limits', 'a', 'b'], null, [loaded(limits)], 'Policy not found: “a”, “b”.'],
+  ['accepts an unknown policy when a list is unreadable', ['a'], null, [loaded(limits), unreadable], null],
+  ['accepts an unknown policy when a list is still loading', ['a'], null, [loaded(limits), { state: 'loading' }], null],
   [
-    'a draft with only an unrelated object',
+    'rejects a draft with only an unrelated object',
     null,
     [object('apps/v1', 'Deployment', 'x')],
     [loaded(limits)],
     'The draft contains no policy,',
   ],
   [
-    'a draft with an unrelated object and a policy',
+    'accepts a draft with an unrelated object and a policy',
     null,
     [object('apps/v1', 'Deployment', 'x'), policy('a')],
     [loaded()],
     null,
   ],
-  ['a draft of a parameter', null, [object('rules/v1', 'Limit', 'x')], [loaded(limits)], null],
+  ['accepts a draft of a parameter', null, [object('rules/v1', 'Limit', 'x')], [loaded(limits)], null],
   [
-    'a draft of an unused parameter kind',
+    'rejects a draft of an unused parameter kind',
     null,
     [object('rules/v2', 'Limit', 'x')],
     [loaded(limits)],
     'The draft contains no policy,',
   ],
-  ['a draft of a possible parameter', null, [object('rules/v2', 'Limit', 'x')], [unreadable], null],
-  ['a draft of a namespace', null, [object('v1', 'Namespace', 'x')], [loaded()], null],
+  ['accepts a draft of any kind when policies are unreadable', null, [object('rules/v2', 'Limit', 'x')], [unreadable], null],
+  ['accepts a draft of a namespace', null, [object('v1', 'Namespace', 'x')], [loaded()], null],
   [
-    'a draft of a webhook configuration',
+    'accepts a draft of a webhook configuration',
     null,
     [object('admissionregistration.k8s.io/v1', 'MutatingWebhookConfiguration', 'x')],
     [loaded()],
     null,
   ],
-])('validates a request for %s', (_name, policies, draft, lists, message) => {
+])('%s', (_name, policies, draft, lists, message) => {
   const error = validateSelection({ policies, draft, policyLists: lists })
   if (message === null) expect(error).toBeNull()
   else expect(error?.message).toContain(message)

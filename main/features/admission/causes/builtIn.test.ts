@@ -12,7 +12,7 @@ it.each([
   ['wrapped lines', namedError.replace(/.{7}/g, '$&\n'), ['db.key']],
   ['a quoted file name', `error when reading "app.yaml": secrets ${forbiddenText}`, ['']],
   ['two errors', `${namedError}\nsecrets ${forbiddenText}`, ['db.key', '']],
-])('reads the object name of a Forbidden error: %s', (_, text, names) => {
+])('parses the object name of a Forbidden error: %s', (_, text, names) => {
   expect(findDenials(text).flatMap(denial => findRbacCause(denial).targets)).toMatchObject(
     names.map(name => ({
       request: { subject: 'User:ada', verb: 'get', resource: 'secrets', namespace: 'shop', name },
@@ -41,7 +41,7 @@ it.each([
   'ci.log:N:',
   '#8 0.N ',
   'deploy\tApply all\t10:00:N ',
-])('reads an error with the line prefix %j, wrapped at any width', prefix => {
+])('parses an error with the line prefix %j, wrapped at any width', prefix => {
   const text =
     'Error from server (Forbidden): pods is forbidden: User "system:serviceaccount:shop:default" cannot list resource "pods" in API group "" in the namespace "shop"'
   const expected = findDenials(text).map(findRbacCause)

@@ -68,11 +68,11 @@ export function findLimitRangeCause(denial: Denial, sources: Sources): DenialCau
     (resource === undefined ? ['cpu', 'memory', 'ephemeral-storage'] : [resource]).some(name =>
       isSameQuantity(at(limit, field, name), value),
     )
-  const limit = [field, resource, value, 'per', type].filter(Boolean).join(' ')
+  const limitText = [field, resource, value, 'per', type].filter(Boolean).join(' ')
   const targets = itemsOf(ranges)
     .filter(range => listAt(range, 'spec', 'limits').some(hasLimit))
-    .map(range => toObjectTarget('LimitRange', coreRef('limitranges', range), limit))
-  const subject = type === '' ? 'LimitRange' : `LimitRange with ${limit}`
+    .map(range => toObjectTarget('LimitRange', coreRef('limitranges', range), limitText))
+  const subject = type === '' ? 'LimitRange' : `LimitRange with ${limitText}`
   return toLookupResult(inNamespace(subject, denial), [ranges], targets)
 }
 

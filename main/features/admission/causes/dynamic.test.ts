@@ -18,7 +18,7 @@ it.each([
   ['failed to configure binding: no params found', true],
   ["expression 'a' resulted in error: no such key: b", true],
   ['failed expression: false', false],
-])('looks for a root cause only if a policy could not be evaluated: %s', (message, expected) => {
+])('isMalfunction for the policy message "%s" returns %s', (message, expected) => {
   expect(
     findDenials(`ValidatingAdmissionPolicy 'p' with binding 'b' denied request: ${message}`).map(
       isMalfunction,

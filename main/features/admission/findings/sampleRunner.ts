@@ -238,7 +238,7 @@ export class SampleRunner {
           upserted: objects.map(object => [objectKey(object), object] as const),
           removed: (before ?? [])
             .map(objectKey)
-            .filter(name => !objects.some(item => objectKey(item) === name)),
+            .filter(oldKey => !objects.some(item => objectKey(item) === oldKey)),
         },
       ]
     })

@@ -3,6 +3,7 @@ import { reportBudget } from '#test/support/budget.ts'
 import { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { WorkerExpressions } from './workerExpressions.ts'
 
+const minorVersion = 36
 const worker = new AdmissionWorker()
 const instances: WorkerExpressions[] = []
 afterEach(() => {
@@ -39,19 +40,19 @@ it('returns empty results while jobs are pending, and deduplicates jobs', async 
   const { expressions, idle } = setUp()
   const hook = webhook('true', 'object.metadata.name == "x"', 'nonsense +')
   for (const _ of [1, 2, 3]) {
-    expect(expressions.compileWebhook(hook, 36).expressions).toEqual([])
-    expect(expressions.matchesProbe(webhook('object.metadata.name == "x"'), probe, 36)).toBe(false)
+    expect(expressions.compileWebhook(hook, minorVersion).expressions).toEqual([])
+    expect(expressions.matchesProbe(webhook('object.metadata.name == "x"'), probe, minorVersion)).toBe(false)
   }
   expect(expressions.pending).toBe(2)
   await idle
-  expect(expressions.matchesProbe(webhook('object.metadata.name == "x"'), probe, 36)).toBe(true)
-  const [constant, comparison, invalid] = expressions.compileWebhook(hook, 36).expressions
+  expect(expressions.matchesProbe(webhook('object.metadata.name == "x"'), probe, minorVersion)).toBe(true)
+  const [constant, comparison, invalid] = expressions.compileWebhook(hook, minorVersion).expressions
   expect(constant).toMatchObject({ field: 'matchConditions[0].expression', constant: true })
   expect(comparison?.compiled).toMatchObject({ issues: [], expr: { kind: 'call' } })
   expect([invalid?.compiled.issues.length, invalid?.compiled.message]).toEqual([1, expect.any(String)])
 }, 120_000)
 
-it('does not block the main thread on expensive expressions, and reports those it skips', async () => {
+it('does not block the main thread on expensive expressions, and compiles or skips each one', async () => {
   const { expressions, idle } = setUp()
   const nested = `${'[1,2,3,4,5,6,7,8,9,10].all(a,'.repeat(10)}true${')'.repeat(10)}`
   const expensiveWebhook = webhook(
@@ -60,9 +61,9 @@ it('does not block the main thread on expensive expressions, and reports those i
     `${'('.repeat(20_000)}1${')'.repeat(20_000)}`,
   )
   const start = performance.now()
-  expressions.compileWebhook(expensiveWebhook, 36)
+  expressions.compileWebhook(expensiveWebhook, minorVersion)
   reportBudget('findings.expressions', performance.now() - start, 'ms', 200)
   await idle
-  const { skippedFields, expressions: list } = expressions.compileWebhook(expensiveWebhook, 36)
+  const { skippedFields, expressions: list } = expressions.compileWebhook(expensiveWebhook, minorVersion)
   expect(skippedFields.length + list.length).toBe(3)
 }, 120_000)

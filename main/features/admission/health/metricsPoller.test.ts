@@ -47,7 +47,7 @@ it('parses lines split across chunks and a final line without a newline', async 
   expect(metrics.series.get('mutating/a.b.c')?.failed).toBe(7)
 })
 
-it('truncates overlong lines', async () => {
+it('continues parsing after an overlong line', async () => {
   respondWith('x'.repeat(300_000), 'y'.repeat(300_000), `\n${failOpenLine(1)}`)
   const metrics = await fetchAdmissionMetrics(session, new AbortController().signal)
   expect(metrics.series.get('mutating/a.b.c')?.failed).toBe(1)

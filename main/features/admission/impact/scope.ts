@@ -97,12 +97,12 @@ export function computeScope(changes: readonly ObjectChange[], sources: Sources)
   const parameters = candidates
     .map(change => ({
       change,
-      users: parameterized.filter(policy => usesParameter(policy, change, bindings)),
+      usedBy: parameterized.filter(policy => usesParameter(policy, change, bindings)),
     }))
-    .filter(({ users }) => users.length > 0)
+    .filter(({ usedBy }) => usedBy.length > 0)
   const directChanges = [...Object.values(changed).flat(), ...parameters.map(({ change }) => change)]
   const policyNames = [
-    ...namesOf([...changed.policies.flatMap(versionsOf), ...parameters.flatMap(({ users }) => users)]),
+    ...namesOf([...changed.policies.flatMap(versionsOf), ...parameters.flatMap(({ usedBy }) => usedBy)]),
     ...changed.bindings.flatMap(versionsOf).map(binding => textAt(binding, 'spec', 'policyName')),
     ...engineObjects.flatMap(getAffectedPolicyNames),
   ]

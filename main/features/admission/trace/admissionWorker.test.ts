@@ -42,11 +42,11 @@ it('cancels a job immediately and runs the queued one', async () => {
 })
 
 it.each([
-  [20, 2],
-  [null, 1],
+  ['restarts the worker after the idle timeout', 20, 2],
+  ['keeps an idle worker running if idleMs is null', null, 1],
 ])(
-  'with idleMs %s, runs the next job on generation %s',
-  async (idleMs, expectedGeneration) => {
+  '%s',
+  async (_title, idleMs, expectedGeneration) => {
     const worker = new AdmissionWorker({ idleMs })
     workers.push(worker)
     const generations: number[] = []

@@ -23,7 +23,7 @@ const request = (overrides: Partial<TraceRequest> = {}): TraceRequest => ({
 })
 
 /** A fake client that records its requests. */
-function fakeClient(respond: (request: ApiRequest) => Partial<ApiResponse>): {
+function fakeClient(respond: (apiRequest: ApiRequest) => Partial<ApiResponse>): {
   api: ApiClient
   requests: ApiRequest[]
 } {
@@ -46,29 +46,27 @@ it('rejects a patch without sending a request', async () => {
 })
 
 it.each([
-  [{}, 'POST', '/api/v1/namespaces/a/pods', true],
-  [{ operation: 'UPDATE', verb: 'update' }, 'PUT', '/api/v1/namespaces/a/pods/x', true],
-  [{ operation: 'DELETE', verb: 'delete', object: null }, 'DELETE', '/api/v1/namespaces/a/pods/x', true],
-  [{ subresource: 'eviction' }, 'POST', '/api/v1/namespaces/a/pods/x/eviction', true],
+  [{}, 'POST', '/api/v1/namespaces/a/pods'],
+  [{ operation: 'UPDATE', verb: 'update' }, 'PUT', '/api/v1/namespaces/a/pods/x'],
+  [{ operation: 'DELETE', verb: 'delete', object: null }, 'DELETE', '/api/v1/namespaces/a/pods/x'],
+  [{ subresource: 'eviction' }, 'POST', '/api/v1/namespaces/a/pods/x/eviction'],
   [
     { operation: 'UPDATE', verb: 'update', subresource: 'status' },
     'PUT',
     '/api/v1/namespaces/a/pods/x/status',
-    true,
   ],
   [
     { resource: { group: '', version: 'v1', resource: 'namespaces' }, namespace: 'x' },
     'POST',
     '/api/v1/namespaces',
-    true,
   ],
-] as const)('sends %o as a dry-run %s %s', async (overrides, method, path, hasBody) => {
+] as const)('sends a request with overrides %j as a dry-run %s %s', async (overrides, method, path) => {
   const { api, requests } = fakeClient(() => ({}))
   const response = await dryRun(api, request(overrides as Partial<TraceRequest>), null, signal)
   expect(response).toMatchObject({ allowed: true, code: 201, object: { kind: 'Pod' } })
   expect(requests).toHaveLength(1)
   expect(requests[0]).toMatchObject({ method, path, query: { dryRun: 'All' } })
-  expect(requests[0]?.body !== undefined).toBe(hasBody)
+  expect(requests[0]?.body).toBeDefined()
 })
 
 it('sets dryRun in a DELETE body, which overrides the query string', async () => {

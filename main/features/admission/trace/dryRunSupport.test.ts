@@ -92,9 +92,9 @@ it('treats a forbidden document as missing, but propagates network errors', asyn
 })
 
 it.each([
-  [{ group: '', version: 'v1', resource: 'serviceaccounts', subresource: 'token' }, /real token/],
-  [{ ...things, subresource: 'start' }, /may ignore dryRun for things\/start/],
-] as const)('rejects the unsafe subresource %o without sending a request', async (target, message) => {
+  ['serviceaccounts/token', { group: '', version: 'v1', resource: 'serviceaccounts', subresource: 'token' }, /real token/],
+  ['a custom subresource', { ...things, subresource: 'start' }, /may ignore dryRun for things\/start/],
+] as const)('rejects a dry run of %s without sending a request', async (_name, target, message) => {
   const { api, requests } = fakeClient({})
   await expect(assertDryRunSupported(api, 'POST', target, signal)).rejects.toThrow(message)
   expect(requests).toEqual([])

@@ -18,7 +18,7 @@ beforeAll(() => {
 })
 afterAll(() => worker.close())
 // Warm up the worker so that restart time is not measured.
-beforeEach(() => worker.run({ job: { type: 'parse', text: 'a: 1' }, stateKey: 'w' }).then(() => undefined))
+beforeEach(() => worker.run({ job: { type: 'parse', text: 'a: 1' }, stateKey: 'test' }).then(() => undefined))
 
 /** CPU time used by the current thread only. */
 const threadCpuMs = (): number => {
@@ -34,7 +34,7 @@ async function measureJob<J extends Job>(
 ): Promise<JobResults[J['type']] | string> {
   const [start, startCpuMs] = [performance.now(), threadCpuMs()]
   const outcome = await worker
-    .run({ job, stateKey: 'w', getUpdates: () => updates })
+    .run({ job, stateKey: 'test', getUpdates: () => updates })
     .catch((error: { body?: { kind?: string; message?: string } }) => {
       if (error.body?.kind !== 'invalid') throw error
       return error.body.message ?? ''
@@ -118,7 +118,7 @@ describe('pathological input does not block the main thread', () => {
     ['tags', `a: !<${'x'.repeat(500_000)}> y`],
     ['one-long-line', `a: "${'\\u0000'.repeat(400_000)}"`],
     ['merge-keys', `${aliasBomb}\nb: { <<: [${'*a0, '.repeat(1000)}] }`],
-  ])('parses or rejects %s', async (name, text) => {
+  ])('parses or rejects the input "%s"', async (name, text) => {
     const outcome = await measureJob(name, parseJob(text))
     const outcomeText = typeof outcome === 'string' ? outcome : JSON.stringify(outcome)
     expect(outcomeText).toMatch(/nested|alias|Syntax error|too large|Timed out|memory|"type":"objects"/)
@@ -176,10 +176,10 @@ describe('pathological input does not block the main thread', () => {
       now: 0,
     } as const
     const running = worker.run(
-      { job: parseJob('- a: 1\n'.repeat(300_000)), stateKey: 'w' },
+      { job: parseJob('- a: 1\n'.repeat(300_000)), stateKey: 'test' },
       { signal: abort.signal },
     )
-    const next = worker.run({ job: evaluation, stateKey: 'w' })
+    const next = worker.run({ job: evaluation, stateKey: 'test' })
     const start = performance.now()
     setTimeout(() => abort.abort(), 10)
     await expect(running).rejects.toMatchObject({ body: { kind: 'cancelled' } })

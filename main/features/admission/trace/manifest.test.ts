@@ -45,7 +45,7 @@ it.each([
   ['a: &a [*a]\n', { type: 'invalid' }],
   ['a: 1\nb: "x\0y"\n', invalid(expect.stringContaining('control character'), 2, 6)],
   ['a: "\u007f"', invalid(expect.stringContaining('control character'), 1, 5)],
-])('%#: rejects input that is not a single object, with the error position', (text, expected) => {
+])('rejects input that is not a single valid object (case %#)', (text, expected) => {
   expect(readOneObject(text)).toMatchObject(expected)
 })
 

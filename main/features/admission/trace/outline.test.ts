@@ -24,7 +24,7 @@ it.each([
   ['metadata: [a]', { metadata: [] }],
   ['metadata: null\nkind: A', { metadata: null, kind: 'A' }],
   ['metadata: {name: {a: b}, generateName: x}', { metadata: { name: [], generateName: 'x' } }],
-])('preserves malformed field types: %s', (yaml, object) => {
+])('keeps malformed fields invalid in the outline of %j', (yaml, object) => {
   expect(outlineManifest(readManifest(yaml))).toMatchObject({ objects: [{ object }] })
 })
 

@@ -168,7 +168,7 @@ function findMismatch(
   const { metadata } = object.object
   if (metadata !== undefined && metadata !== null && !isMapping(metadata))
     return mismatch('metadata', 'The object’s metadata must be a mapping.')
-  const objectMetadata = fieldsOf(object?.object.metadata)
+  const objectMetadata = fieldsOf(metadata)
   const objectNamespace = stringOf(objectMetadata.namespace)
   if (info.namespaced && objectNamespace !== '' && objectNamespace !== target.namespace)
     return mismatch(

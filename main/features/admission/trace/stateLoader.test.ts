@@ -8,9 +8,11 @@ import { reportBudget } from '#test/support/budget.ts'
 import { ClusterStateLoader } from './stateLoader.ts'
 
 const info: ResourceInfo = {
-  ...{ group: '', version: 'v1', resource: 'configmaps', kind: 'ConfigMap', singular: '' },
-  ...{ shortNames: [], categories: [], namespaced: true, verbs: [], preferred: true, subresources: [] },
+  group: '', version: 'v1', resource: 'configmaps', kind: 'ConfigMap', singular: '',
+  shortNames: [], categories: [], namespaced: true, verbs: [], preferred: true, subresources: [],
 }
+const firstWorker = 1
+const secondWorker = 2
 const dependency = {
   type: 'objects',
   query: { group: '', version: 'v1', kind: 'ConfigMap', namespace: '', name: '' },
@@ -46,7 +48,7 @@ function setUp(count: number) {
   for (let i = 0; i < count; i++) put(`c${i}`, '0')
   const phase = new Observable<SourcePhase>({ phase: 'live' })
   const watch: ObjectWatch = {
-    ...{ phase, objects, isSynced: true, subscribe: () => () => undefined, release: () => undefined },
+    phase, objects, isSynced: true, subscribe: () => () => undefined, release: () => undefined,
     changes: {
       get version() {
         return changedKeys.length
@@ -58,8 +60,8 @@ function setUp(count: number) {
   const discovery = new Observable<Discovery>({ resources: [info], failures: [], readAt: 1 })
   const api = { context: 'c', discovery, session: {}, findKind: () => info } as unknown as ApiClient
   const loader = new ClusterStateLoader({
-    ...{ api, watches, now: () => 0, clock: systemClock, wrapSources: sources => sources },
-    ...{ isSnapshot: false, self: null, onChange: () => undefined },
+    api, watches, now: () => 0, clock: systemClock, wrapSources: sources => sources,
+    isSnapshot: false, self: null, onChange: () => undefined,
   })
   const remove = (name: string): void => {
     objects.delete(`shop/${name}`)
@@ -74,14 +76,14 @@ const objectUpdates = (updates: ReturnType<ClusterStateLoader['updates']>) =>
 it('sends only the changed object without iterating over all 20,000', () => {
   const { loader, objects, put, remove } = setUp(20_000)
   loader.load([dependency])
-  expect(objectUpdates(loader.updates(1))[0]?.upserted.length).toBe(20_000)
+  expect(objectUpdates(loader.updates(firstWorker))[0]?.upserted.length).toBe(20_000)
   objects.iterations = 0
   const durations: number[] = []
   for (let i = 0; i < 20; i++) {
     put(`c${i}`, 'changed')
     const start = performance.now()
     loader.refresh()
-    const updates = objectUpdates(loader.updates(1))
+    const updates = objectUpdates(loader.updates(firstWorker))
     durations.push(performance.now() - start)
     expect(updates.map(({ upserted, removed }) => [upserted.map(([name]) => name), removed])).toEqual([
       [[`shop/c${i}`], []],
@@ -89,9 +91,9 @@ it('sends only the changed object without iterating over all 20,000', () => {
   }
   remove('c7')
   loader.refresh()
-  expect(objectUpdates(loader.updates(1))).toMatchObject([{ upserted: [], removed: ['shop/c7'] }])
+  expect(objectUpdates(loader.updates(firstWorker))).toMatchObject([{ upserted: [], removed: ['shop/c7'] }])
   loader.refresh()
-  expect(objectUpdates(loader.updates(1))).toEqual([])
+  expect(objectUpdates(loader.updates(firstWorker))).toEqual([])
   expect(objects.iterations).toBe(0)
   const median = durations.sort((a, b) => a - b)[10] ?? Number.POSITIVE_INFINITY
   reportBudget('trace.feed-change', median, 'ms', 5)
@@ -100,10 +102,10 @@ it('sends only the changed object without iterating over all 20,000', () => {
 it('resends everything to a new worker, and reports when the data became stale', () => {
   const { loader, phase, put } = setUp(3)
   loader.load([dependency])
-  loader.updates(1)
+  loader.updates(firstWorker)
   put('c1', 'changed')
   loader.refresh()
-  expect(objectUpdates(loader.updates(2))[0]?.upserted.length).toBe(3)
+  expect(objectUpdates(loader.updates(secondWorker))[0]?.upserted.length).toBe(3)
   phase.set({
     phase: 'stale',
     since: 77,
@@ -111,7 +113,7 @@ it('resends everything to a new worker, and reports when the data became stale',
   } as SourcePhase)
   loader.refresh()
   expect(loader.staleSince).toBe(77)
-  expect(objectUpdates(loader.updates(2))).toMatchObject([
+  expect(objectUpdates(loader.updates(secondWorker))).toMatchObject([
     { state: { staleSince: 77 }, upserted: [], removed: [] },
   ])
   expect(loader.getObjects(dependency.query)).toMatchObject({ items: [{ kind: 'ConfigMap' }, {}, {}] })
@@ -120,9 +122,9 @@ it('resends everything to a new worker, and reports when the data became stale',
 it('resends a dependency that is released and loaded again', () => {
   const { loader } = setUp(2)
   loader.load([dependency])
-  loader.updates(1)
+  loader.updates(firstWorker)
   loader.load([])
-  expect(objectUpdates(loader.updates(1))).toMatchObject([{ state: { state: 'loading' } }])
+  expect(objectUpdates(loader.updates(firstWorker))).toMatchObject([{ state: { state: 'loading' } }])
   loader.load([dependency])
-  expect(objectUpdates(loader.updates(1))[0]?.upserted.length).toBe(2)
+  expect(objectUpdates(loader.updates(firstWorker))[0]?.upserted.length).toBe(2)
 })

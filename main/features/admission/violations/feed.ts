@@ -110,7 +110,10 @@ export class ViolationFeed {
       isLoading: state.isLoading,
       hasReports: state.hasReports,
       gaps: [...state.gaps, ...gaps],
-      ...{ run, audit, all, ownerOf: this.#owners.ownerOf },
+      run,
+      audit,
+      all,
+      ownerOf: this.#owners.ownerOf,
       reportedOnly: audit === undefined ? all : once(() => mergeResults([], [], reported)),
     })
     if (isOutdated) this.#schedule(minDebounceMs + this.#resultCount / resultsPerMs)

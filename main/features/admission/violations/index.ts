@@ -138,12 +138,10 @@ function openView(
       const { totals = new AuditTally().totals, engines } = audit?.view() ?? {}
       const allGaps = [
         ...(isLoading ? ['The reports were still loading.'] : []),
-        ...[
-          ...gaps,
-          ...caps.map(formatViolationCap),
-          ...(audit?.getCaveats().gaps ?? []),
-          ...getEngineGaps(engines),
-        ],
+        ...gaps,
+        ...caps.map(formatViolationCap),
+        ...(audit?.getCaveats().gaps ?? []),
+        ...getEngineGaps(engines),
       ]
       const findings = rows.filter(({ objects }) => objects === undefined).flatMap(row => row.members ?? row)
       return formatAuditCsv({ findings, totals, gaps: allGaps, assumptions: [] }, true)

@@ -40,7 +40,7 @@ export class Reports {
 
   state(): ReportsState {
     const watches = [...this.#kindWatches.values()]
-    const sources = watches.map(kind => kind.source())
+    const sources = watches.map(watch => watch.source())
     const gaps = sources.flatMap(({ kind, state, error, namespaces }) => {
       if (error === null) return []
       if (state === 'stale') return `${kind} results may be outdated. ${error.message}`
@@ -54,7 +54,7 @@ export class Reports {
       if (groupVersion.startsWith(constraintGroup)) gaps.push(`Cannot list constraints. ${error.message}`)
     return {
       isLoading:
-        sources.some(({ state }) => state === 'loading') || watches.some(kind => kind.isFallbackLoading),
+        sources.some(({ state }) => state === 'loading') || watches.some(watch => watch.isFallbackLoading),
       hasReports: sources.some(({ resource }) => resource !== null),
       gaps,
       reported: watches.flatMap(({ summaries }) => summaries),
@@ -63,7 +63,7 @@ export class Reports {
 
   close(): void {
     this.#unsubscribe()
-    for (const kind of this.#kindWatches.values()) kind.close()
+    for (const watch of this.#kindWatches.values()) watch.close()
   }
 
   #syncWatches(): void {

@@ -33,8 +33,8 @@ const constraint = (names: readonly string[], totalViolations: number): readonly
   return [readConstraint(createObject('Owner', { status: { violations, totalViolations } })) ?? []].flat()
 }
 const auditFinding = (name: string, rest: Partial<AuditFinding> = {}): AuditFinding => ({
-  ...{ engine: 'Gatekeeper', kind: 'ConstraintTemplate', policy: 'owner', binding: 'require-owner' },
-  ...{ effect: 'denied', message: 'full message', object: pod(name), ...rest },
+  engine: 'Gatekeeper', kind: 'ConstraintTemplate', policy: 'owner', binding: 'require-owner',
+  effect: 'denied', message: 'full message', object: pod(name), ...rest,
 })
 const window = { start: 0, count: 10 }
 
@@ -51,7 +51,7 @@ it.each([
   [{ source: 'KyvernoValidatingPolicy' }, 'ValidatingPolicy', 'labels'],
   [{ source: 'KyvernoValidatingPolicy', policy: 'shop/labels' }, 'NamespacedValidatingPolicy', 'labels'],
   [{ source: 'Trivy', policy: 'a/b' }, 'Trivy', 'a/b'],
-])('identifies the policy of %j', (result, kind, policy) => {
+])('attributes a result with the fields %j to %s %s', (result, kind, policy) => {
   expect(report([failure(result)])[0]?.findings).toMatchObject([{ kind, policy, effect: 'reported' }])
 })
 
@@ -60,7 +60,7 @@ it('deduplicates a result across reports and keeps the latest time', () => {
   expect(mergeResults([], [], reports).rows).toMatchObject([{ time: 9000 }])
 })
 
-it('marks a constraint as capped until the audit lists all its violations', () => {
+it('reports that a constraint status is capped until an audit finds the remaining violations', () => {
   const reported = constraint(['a'], 3)
   const reportedOnly = mergeResults([], [], reported)
   expect(reportedOnly.caps).toEqual([{ policy: 'owner', binding: 'require-owner', listed: 1, total: 3 }])
@@ -99,7 +99,7 @@ it('counts the violation of a generated native policy once, under its source', (
   ])
 })
 
-it('scopes, filters, sorts and groups', () => {
+it('sorts and groups rows, and filters them by namespace, object or text', () => {
   const notEvaluated = {
     engine: 'Kyverno',
     kind: 'ClusterPolicy',

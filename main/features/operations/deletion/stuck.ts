@@ -46,8 +46,8 @@ const blockerFinders: Readonly<Record<string, typeof findPodBlockers>> = {
 }
 
 async function findDependentBlockers(ctx: OperationContext, target: Target): Promise<readonly Consequence[]> {
-  const { deleted } = await findDependents(ctx, [target])
-  const blocking = deleted.filter(({ isBlocking }) => isBlocking)
+  const { deleted: dependents } = await findDependents(ctx, [target])
+  const blocking = dependents.filter(({ isBlocking }) => isBlocking)
   return consequenceIfAny(blocking, 'warning', `Deletion is blocked by ${formatKindCounts(blocking)}.`)
 }
 

@@ -10,41 +10,41 @@ const running = { status: { phase: 'Running' } }
 const withEmptyDir = { ...running, spec: { volumes: [{ name: 'v', emptyDir: {} }] } }
 
 it.each([
-  ['owned by a ReplicaSet', targetFixture('Pod', running, owner('ReplicaSet')), defaults, null],
-  ['owned by a DaemonSet', targetFixture('Pod', running, owner('DaemonSet')), defaults, 'daemonSet'],
+  ['drains a Pod owned by a ReplicaSet', targetFixture('Pod', running, owner('ReplicaSet')), defaults, null],
+  ['skips a Pod owned by a DaemonSet', targetFixture('Pod', running, owner('DaemonSet')), defaults, 'daemonSet'],
   [
-    'that is finished and owned by a DaemonSet',
+    'drains a finished Pod owned by a DaemonSet',
     targetFixture('Pod', { status: { phase: 'Failed' } }, owner('DaemonSet')),
     defaults,
     null,
   ],
   [
-    'that is static',
+    'skips a mirror Pod',
     targetFixture('Pod', running, { annotations: { 'kubernetes.io/config.mirror': 'x' } }),
     defaults,
     'mirror',
   ],
-  ['that is terminating', targetFixture('Pod', running, { deletionTimestamp: 'now' }), defaults, null],
-  ['without a controller', targetFixture('Pod', running), defaults, 'unmanaged'],
+  ['does not skip a terminating Pod', targetFixture('Pod', running, { deletionTimestamp: 'now' }), defaults, null],
+  ['skips a Pod without a controller', targetFixture('Pod', running), defaults, 'unmanaged'],
   [
-    'without a controller, if forced',
+    'drains a Pod without a controller if deleteUnmanaged is set',
     targetFixture('Pod', running),
     { ...defaults, deleteUnmanaged: true },
     null,
   ],
   [
-    'that is finished and has no controller',
+    'drains a finished Pod without a controller',
     targetFixture('Pod', { status: { phase: 'Succeeded' } }),
     defaults,
     null,
   ],
-  ['with an emptyDir', targetFixture('Pod', withEmptyDir, owner('ReplicaSet')), defaults, 'emptyDir'],
+  ['skips a Pod with an emptyDir', targetFixture('Pod', withEmptyDir, owner('ReplicaSet')), defaults, 'emptyDir'],
   [
-    'with an emptyDir, if forced',
+    'drains a Pod with an emptyDir if deleteEmptyDir is set',
     targetFixture('Pod', withEmptyDir, owner('ReplicaSet')),
     { ...defaults, deleteEmptyDir: true },
     null,
   ],
-] as const)('returns the skip reason for a Pod %s', (_name, pod, options, reason) => {
+] as const)('%s', (_name, pod, options, reason) => {
   expect(getSkipReason(pod, options)).toBe(reason)
 })

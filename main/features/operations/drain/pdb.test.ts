@@ -52,9 +52,9 @@ describe('evaluateEviction', () => {
       pod(),
       [pdb({ status: { disruptionsAllowed: 1 } })],
     ],
-    ['waits if too few Pods are healthy', 'delayed', pod(), [pdb()]],
+    ['delays eviction if too few Pods are healthy', 'delayed', pod(), [pdb()]],
     [
-      'waits if the PDB status is outdated',
+      'delays eviction if the PDB status is outdated',
       'delayed',
       pod(),
       [pdb({ generation: 2, status: { disruptionsAllowed: 1 } })],
@@ -119,21 +119,23 @@ describe('evaluateEviction', () => {
 
   it.each([
     [
+      'mentions an unscheduled Pod that the PDB selects',
       'web',
       '',
       { conditions: [{ type: 'PodScheduled', message: 'Insufficient cpu' }] },
       /Pod web-2 is not scheduled \(Insufficient cpu\)/,
     ],
     [
+      'mentions a selected Pod that has not started',
       'web',
-      'n',
+      'node-1',
       { containerStatuses: [{ state: { waiting: { reason: 'ErrImagePull' } } }] },
       /Pod web-2 has not started \(ErrImagePull\)/,
     ],
-    ['other', '', {}, /Currently healthy: 2 of 3\.$/],
+    ['omits a pending Pod that the PDB does not select', 'other', '', {}, /Currently healthy: 2 of 3\.$/],
   ])(
-    'describes only the pending Pods that the PDB selects (app %s, node "%s")',
-    (app, nodeName, status, text) => {
+    '%s',
+    (_name, app, nodeName, status, text) => {
       const pending = [
         targetFixture('Pod', { spec: { nodeName }, status }, { name: 'web-2', labels: { app } }),
       ]

@@ -61,7 +61,7 @@ describe('age conversion', () => {
     expect(readCells(events, ['Last Seen', 'Reason'], ['90s', '90s'])).toEqual([now - 90_000, '90s'])
   })
 
-  test("keeps a Job's Duration updating only while it runs", () => {
+  test("converts a Job's Duration to a start time only while the Job is running", () => {
     const jobs = { group: 'batch', version: 'v1', resource: 'jobs' }
     expect(readCells(jobs, ['Status', 'Duration'], ['Running', '2m'])).toEqual([
       'Running',

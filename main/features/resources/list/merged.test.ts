@@ -138,7 +138,7 @@ test('copies rows without waiting for closed contexts', async () => {
   reportBudget('tables.merge', performance.now() - startedAt, 'ms', 5000)
 })
 
-test('sorts rows without the column last in both directions', () => {
+test('puts rows that lack the sort column last, in both directions', () => {
   const createRows = (context: string, columns: readonly string[], rows: readonly (readonly string[])[]) => {
     const store = new RowStore(context, pods, true, systemClock)
     store.setColumns(columns.map(name => ({ name, type: 'string', description: '', priority: 0 })))

@@ -121,8 +121,8 @@ class Receiver {
   }
 }
 
-describe('compared with a full sort and filter', () => {
-  test.each([1, 2, 3, 4, 5])('produces the same window after every change (seed %i)', seed => {
+describe('incremental sorting and filtering', () => {
+  test.each([1, 2, 3, 4, 5])('matches a full sort and filter after every batch of changes (seed %i)', seed => {
     const random = seededRandom(seed)
     const pick = <T>(values: readonly T[]): T => values[Math.floor(random() * values.length)]!
     const { watches, open } = setUp(['blue', 'green'])
@@ -188,7 +188,7 @@ describe('compared with a full sort and filter', () => {
     frames.close()
   })
 
-  test('re-sorts a large table in slices while it changes', async () => {
+  test('re-sorts a large table in time slices while it changes', async () => {
     const random = seededRandom(9)
     const { watches, open } = setUp(['blue'])
     const frames = open({ window: { start: 0, count: 100 } })
@@ -250,7 +250,7 @@ describe('frames', () => {
     frames.close()
   })
 
-  test('include Context and Namespace columns when needed', () => {
+  test('include Context and Namespace columns for multiple contexts and all namespaces', () => {
     const { watches, open } = setUp(['blue', 'green'])
     const frames = open()
     for (const store of watches.stores.values()) {
@@ -355,7 +355,7 @@ describe('filters', () => {
     ['|', true],
     ['=', false],
     ['(', false],
-  ])('the filter %j matches the row: %s', (filter, expected) => {
+  ])('evaluates the filter %j to %s', (filter, expected) => {
     expect(parseFilter(filter, context => context)(row)).toBe(expected)
   })
 })

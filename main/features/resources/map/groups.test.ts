@@ -43,7 +43,7 @@ const summaries = ['web', 'db'].flatMap(name => {
   ]
 })
 
-it('keeps the groups correct through any order of additions and deletions', () => {
+it('matches freshly computed groups after each random addition or deletion', () => {
   const graph = new ResourceGraph()
   const grouping = new Grouping(graph, getApplicationGroup, () => true)
   graph.onChange = id => grouping.update(id)

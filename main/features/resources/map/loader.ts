@@ -45,7 +45,7 @@ export class GraphLoader {
   readonly #graph: ResourceGraph
   /** Watches keyed by kind, then namespace, then filter. */
   readonly #scopes = new Map<string, Map<string, Map<string, Watch>>>()
-  readonly #watches = new Map<Watch, () => void>()
+  readonly #watches = new Map<Watch, Unsubscribe>()
   readonly #attached = new Map<SummaryStore<GraphResource>, Attachment>()
   readonly #pending = new Map<
     SummaryStore<GraphResource>,

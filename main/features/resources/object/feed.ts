@@ -178,9 +178,8 @@ export class ObjectFeed {
   async #get(api: ApiClient, signal: AbortSignal): Promise<KubeObject> {
     if (this.#status.phase !== 'stale') return await api.get(this.#ref, signal)
     const timeout = new AbortController()
-    const timer = this.#options.clock.after(Math.min(30_000, 3000 * 2 ** this.#consecutiveFailures), () =>
-      timeout.abort(),
-    )
+    const timeoutMs = Math.min(30_000, 3000 * 2 ** this.#consecutiveFailures)
+    const timer = this.#options.clock.after(timeoutMs, () => timeout.abort())
     try {
       return await api.get(this.#ref, AbortSignal.any([signal, timeout.signal]))
     } catch (error) {

@@ -263,7 +263,7 @@ describe('objects.watch', () => {
     await waitUntil(() => reopened.state()?.revisions.length === 2)
   })
 
-  it('shares one feed between subscribers', async () => {
+  it('reads the object only once for two subscribers', async () => {
     const server = new FakeServer()
     server.put(configMap('x', {}))
     const { state, subscribe } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
@@ -297,7 +297,7 @@ describe('unsupported or forbidden access', () => {
   it.each<[string, FakeServer['errorStatus']]>([
     ['watch', (_path, isWatch) => (isWatch ? 403 : null)],
     ['list and watch', path => (path.endsWith('/x') ? null : 403)],
-  ])('polls an object without permission to %s', async (_verbs, errorStatus) => {
+  ])('falls back to polling if the user cannot %s', async (_verbs, errorStatus) => {
     const server = new FakeServer()
     server.put(configMap('x', { a: '1' }))
     server.errorStatus = errorStatus
@@ -364,7 +364,7 @@ describe('Secrets', () => {
 })
 
 describe('rollout history', () => {
-  it('lists owned ReplicaSets newest first, as templates without the hash label', async () => {
+  it('lists owned ReplicaSets newest first, and returns their templates as Deployments', async () => {
     const server = new FakeServer()
     const owner = server.put({
       apiVersion: 'apps/v1',

@@ -4,7 +4,7 @@ import { ObservedRevisions } from './revisions.ts'
 // Each letter is the value of `caBundle` in one generation.
 it.each([
   ['flags writers that keep reverting each other', 'ababab', 2],
-  ['does not flag a single undo', 'abab', 0],
+  ['does not flag a single undo and redo', 'abab', 0],
   ['does not flag a series of distinct changes', 'abcdef', 0],
   ['ignores metadata-only generations', 'aaaaba', 0],
 ])('%s', (_rule, values, flaggedCount) => {

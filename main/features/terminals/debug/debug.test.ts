@@ -19,7 +19,7 @@ import { createTerminals, type Terminals } from '../index.ts'
 
 const size = { columns: 80, rows: 24 }
 const target: DebugTarget = {
-  ...{ kind: 'node', namespace: 'a', node: 'node-1', image: 'busybox', profile: 'general' },
+  kind: 'node', namespace: 'a', node: 'node-1', image: 'busybox', profile: 'general',
   command: ['sh'],
 }
 const signal = new AbortController().signal

@@ -4,11 +4,11 @@ import { buildContainerPatch, buildNodeDebugPod, generateName, summarizeDebugPla
 
 type Target<Kind extends DebugTarget['kind']> = Extract<DebugTarget, { kind: Kind }>
 const containerTarget: Target<'container'> = {
-  ...{ kind: 'container', namespace: 'n', pod: 'p', target: 'main', image: 'busybox', command: [] },
+  kind: 'container', namespace: 'n', pod: 'p', target: 'main', image: 'busybox', command: [],
   profile: 'general',
 }
 const nodeTarget: Target<'node'> = {
-  ...{ kind: 'node', namespace: 'n', node: 'worker-1', image: 'busybox', command: ['sh'] },
+  kind: 'node', namespace: 'n', node: 'worker-1', image: 'busybox', command: ['sh'],
   profile: 'general',
 }
 const restricted = {
@@ -26,7 +26,7 @@ it.each([
   ['netadmin', netadmin],
   ['sysadmin', { privileged: true }],
 ] as const)("matches kubectl's %s profile for debug containers", (profile, expected) => {
-  const patch = buildContainerPatch({ ...containerTarget, profile }, 'debugger-x', 'u') as {
+  const patch = buildContainerPatch({ ...containerTarget, profile }, 'debugger-x', 'pod-uid') as {
     readonly spec: { readonly ephemeralContainers: readonly { readonly securityContext?: object }[] }
   }
   expect(patch.spec.ephemeralContainers[0]?.securityContext).toEqual(expected)
@@ -50,7 +50,7 @@ it.each([
     expect([spec.hostNetwork, spec.hostPID, spec.hostIPC]).toEqual([host, host, host])
     expect(spec.volumes).toEqual(mountsRoot ? [{ name: 'host-root', hostPath: { path: '/' } }] : undefined)
     expect(spec.containers[0]).toEqual({
-      ...{ name: 'debugger', image: 'busybox', stdin: true, tty: true, command: ['sh'] },
+      name: 'debugger', image: 'busybox', stdin: true, tty: true, command: ['sh'],
       ...(context === undefined ? {} : { securityContext: context }),
       ...(mountsRoot ? { volumeMounts: [{ name: 'host-root', mountPath: '/host' }] } : {}),
     })
@@ -65,18 +65,18 @@ it('pins a debug Pod to its node, tolerates all taints and never restarts it', (
 })
 
 it('includes the Pod UID and the target container in the patch', () => {
-  expect(buildContainerPatch(containerTarget, 'debugger-x', 'u')).toMatchObject({
-    metadata: { uid: 'u' },
+  expect(buildContainerPatch(containerTarget, 'debugger-x', 'pod-uid')).toMatchObject({
+    metadata: { uid: 'pod-uid' },
     spec: {
       ephemeralContainers: [{ name: 'debugger-x', targetContainerName: 'main', stdin: true, tty: true }],
     },
   })
-  expect(JSON.stringify(buildContainerPatch({ ...containerTarget, target: '' }, 'x', 'u'))).not.toContain(
+  expect(JSON.stringify(buildContainerPatch({ ...containerTarget, target: '' }, 'x', 'pod-uid'))).not.toContain(
     'targetContainerName',
   )
 })
 
-it('summarizes what is created and what remains', () => {
+it('describes the debug container or Pod and whether it can be removed', () => {
   expect(summarizeDebugPlan(containerTarget, 'debugger-x')).toBe(
     'Adds ephemeral container debugger-x with image busybox to Pod p in namespace n, sharing the process namespace of container main. Ephemeral containers cannot be removed: the entry stays in the Pod after the process exits.',
   )
@@ -90,7 +90,7 @@ it.each([
   'node-debugger-worker',
   `node-debugger-${'a'.repeat(253)}`,
   `x-${'a'.repeat(243)}.${'b'.repeat(20)}`,
-])('generates a unique, valid name from %s', prefix => {
+])('generates a unique, valid name from a prefix (case %#)', prefix => {
   const name = generateName(prefix, Math.random)
   expect(name).toMatch(/^[a-z][-a-z0-9.]*[a-z0-9]$/)
   expect(name).not.toMatch(/[-.]{2}/)

@@ -39,7 +39,7 @@ const resolveTarget = (input: string, name = 'app', overwrite = false) =>
     },
   })
 
-it.each(['copies', './copies', '../copies', '', '~copies/x', 'a\0b'])('rejects the path “%s”', input => {
+it.each(['copies', './copies', '../copies', '', '~copies/x', 'a\0b'])('rejects the non-absolute path %j', input => {
   expect(() => resolveLocalPath(input, '/home/me')).toThrow('is not an absolute path')
 })
 

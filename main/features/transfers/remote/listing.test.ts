@@ -48,7 +48,7 @@ describe.skipIf(process.platform !== 'linux')('listingScript', () => {
     { format: 'stat', programs: ['stat', 'readlink'] },
     { format: 'test', programs: ['readlink'] },
   ]
-  it.each(variants)('handles unusual file names with $format', ({ format, programs }) => {
+  it.each(variants)('handles unusual file names using the $format command', ({ format, programs }) => {
     for (const name of unusualNames) {
       writeFileSync(path.join(folder, name), 'x'.repeat(7), { mode: 0o640 })
       utimesSync(path.join(folder, name), 1_700_000_000, 1_700_000_000)
@@ -73,7 +73,7 @@ describe.skipIf(process.platform !== 'linux')('listingScript', () => {
     expect(byName.get('broken-link')?.isFolderLink).toBeUndefined()
   })
 
-  it.each(variants)('lists an empty folder with $format', ({ format, programs }) => {
+  it.each(variants)('lists an empty folder using the $format command', ({ format, programs }) => {
     expect(runScript(programs)).toEqual({ format, files: [], isComplete: true })
   })
 

@@ -54,13 +54,13 @@ function parseStatEntry(entry: string): readonly ContainerFile[] {
   if (match === null) return []
   const [, hex = '', size, seconds, name = ''] = match
   const mode = Number.parseInt(hex, 16)
-  const type = typesByMode[mode >> 12]
+  const [typeLetter, type] = typesByMode[mode >> 12] ?? (['?', 'other'] as const)
   return [
     {
       name: decodeUtf8(name),
-      type: type?.[1] ?? 'other',
+      type,
       size: Number(size),
-      mode: (type?.[0] ?? '?') + formatPermissions(mode),
+      mode: typeLetter + formatPermissions(mode),
       modifiedAt: Number(seconds) * 1000,
       target: '',
     },

@@ -27,6 +27,8 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
+const typeflag = { file: '0', hardLink: '1', symlink: '2', charDevice: '3', blockDevice: '4', folder: '5', pipe: '6', gnuLongName: 'L', gnuSparse: 'S', pax: 'x' }
+
 interface EntrySpec {
   readonly path: string
   /** The tar typeflag. Defaults to a regular file. */
@@ -43,7 +45,7 @@ interface EntrySpec {
 /** Encodes an entry without validation, so that it can be malformed. */
 function encodeEntry({
   path: name,
-  type = '0',
+  type = typeflag.file,
   target = '',
   content = '',
   size,
@@ -71,7 +73,7 @@ function pax(key: string, value: string): Buffer {
   const length = [2, 3, 4]
     .map(digits => rest.length + digits)
     .find((sum, index) => String(sum).length === index + 2)
-  return extendedHeader('x', Buffer.from(`${length}${rest}`))
+  return extendedHeader(typeflag.pax, Buffer.from(`${length}${rest}`))
 }
 
 const linuxRules: FileSystemRules = { isWindows: false, isCaseInsensitive: false, umask: 0o022 }
@@ -103,7 +105,7 @@ async function unpack(
   return skipped
 }
 
-const rootEntry: EntrySpec = { path: 'c/', type: '5', mode: 0o755 }
+const rootEntry: EntrySpec = { path: 'c/', type: typeflag.folder, mode: 0o755 }
 const lastEntry: EntrySpec = { path: 'c/last', content: 'valid content' }
 
 /** Each case has a label, the entries, the expected reason and optional file system rules. */
@@ -111,50 +113,50 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
   ['an absolute path', [{ path: '/outside', content: 'x' }], /absolute/],
   ['a path that escapes with ..', [{ path: 'c/../../outside', content: 'x' }], /contains “..”/],
   ['a path with an inner ..', [{ path: 'c/../c/file', content: 'x' }], /contains “..”/],
-  ['a path of only ..', [{ path: '..', type: '5' }], /contains “..”/],
+  ['a path of only ..', [{ path: '..', type: typeflag.folder }], /contains “..”/],
   ['a path outside the requested root', [{ path: 'other', content: 'x' }], /outside the requested path/],
-  ['no name', [{ path: '', content: 'x' }], /no name/],
+  ['an entry without a name', [{ path: '', content: 'x' }], /no name/],
   ['a zero byte in a PAX name', [{ path: 'c/x', before: pax('path', 'c/a\0b') }], /null byte/],
   ['a PAX name that escapes with ..', [{ path: 'c/x', before: pax('path', '../outside') }], /contains “..”/],
   [
     'an absolute GNU long name',
-    [{ path: 'c/x', before: extendedHeader('L', Buffer.from('/outside\0')) }],
+    [{ path: 'c/x', before: extendedHeader(typeflag.gnuLongName, Buffer.from('/outside\0')) }],
     /absolute/,
   ],
   [
     'a link to an absolute path',
-    [{ path: 'c/link', type: '2', target: '/etc/passwd' }],
+    [{ path: 'c/link', type: typeflag.symlink, target: '/etc/passwd' }],
     /symlink points outside/,
   ],
   [
     'a symlink that escapes with ..',
-    [{ path: 'c/link', type: '2', target: '../outside' }],
+    [{ path: 'c/link', type: typeflag.symlink, target: '../outside' }],
     /symlink points outside/,
   ],
   [
     'a nested symlink that escapes with ..',
-    [{ path: 'c/a/b/link', type: '2', target: '../../../x' }],
+    [{ path: 'c/a/b/link', type: typeflag.symlink, target: '../../../x' }],
     /symlink points outside/,
   ],
   [
     'a PAX symlink that escapes with ..',
-    [{ path: 'c/l', type: '2', before: pax('linkpath', '../outside') }],
+    [{ path: 'c/l', type: typeflag.symlink, before: pax('linkpath', '../outside') }],
     /symlink points outside/,
   ],
-  ['a symlink as the root', [{ path: 'c', type: '2', target: 'x' }], /symlink points outside/],
+  ['a symlink as the root', [{ path: 'c', type: typeflag.symlink, target: 'x' }], /symlink points outside/],
   [
     'a symlink that escapes through another symlink',
     [
-      { path: 'c/dot', type: '2', target: '.' },
-      { path: 'c/link', type: '2', target: 'dot/..' },
+      { path: 'c/dot', type: typeflag.symlink, target: '.' },
+      { path: 'c/link', type: typeflag.symlink, target: 'dot/..' },
     ],
     /could point outside/,
   ],
-  ['a symlink with an empty target', [{ path: 'c/link', type: '2', target: '' }], /invalid target/],
+  ['a symlink with an empty target', [{ path: 'c/link', type: typeflag.symlink, target: '' }], /invalid target/],
   [
     'a file through an earlier link',
     [
-      { path: 'c/dir', type: '2', target: '../' },
+      { path: 'c/dir', type: typeflag.symlink, target: '../' },
       { path: 'c/dir/outside', content: 'x' },
     ],
     /through the symlink/,
@@ -162,7 +164,7 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
   [
     'a file through an internal symlink',
     [
-      { path: 'c/dir', type: '2', target: '.' },
+      { path: 'c/dir', type: typeflag.symlink, target: '.' },
       { path: 'c/dir/file', content: 'x' },
     ],
     /through the symlink/,
@@ -170,8 +172,8 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
   [
     'a folder that replaces a symlink',
     [
-      { path: 'c/dir', type: '2', target: '.' },
-      { path: 'c/dir', type: '5' },
+      { path: 'c/dir', type: typeflag.symlink, target: '.' },
+      { path: 'c/dir', type: typeflag.folder },
     ],
     /twice/,
   ],
@@ -179,32 +181,32 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
     'a symlink that replaces a file',
     [
       { path: 'c/last', content: 'x' },
-      { path: 'c/last', type: '2', target: '.' },
+      { path: 'c/last', type: typeflag.symlink, target: '.' },
     ],
     /twice/,
   ],
   [
-    'a hard link to outside',
-    [{ path: 'c/link', type: '1', target: '../outside' }],
+    'a hard link that escapes with ..',
+    [{ path: 'c/link', type: typeflag.hardLink, target: '../outside' }],
     /hard link points outside/,
   ],
   [
     'a hard link to an absolute path',
-    [{ path: 'c/link', type: '1', target: '/etc/passwd' }],
+    [{ path: 'c/link', type: typeflag.hardLink, target: '/etc/passwd' }],
     /hard link points outside/,
   ],
-  ['a hard link to a missing file', [{ path: 'c/link', type: '1', target: 'c/missing' }], /not copied/],
+  ['a hard link to a missing file', [{ path: 'c/link', type: typeflag.hardLink, target: 'c/missing' }], /not copied/],
   [
     'a hard link through a link',
     [
-      { path: 'c/up', type: '2', target: '../' },
-      { path: 'c/link', type: '1', target: 'c/up/outside' },
+      { path: 'c/up', type: typeflag.symlink, target: '../' },
+      { path: 'c/link', type: typeflag.hardLink, target: 'c/up/outside' },
     ],
     /not copied/,
   ],
-  ['a character device', [{ path: 'c/null', type: '3' }], /Devices/],
-  ['a block device', [{ path: 'c/sda', type: '4' }], /Devices/],
-  ['a pipe', [{ path: 'c/pipe', type: '6' }], /pipe/],
+  ['a character device', [{ path: 'c/null', type: typeflag.charDevice }], /Devices/],
+  ['a block device', [{ path: 'c/sda', type: typeflag.blockDevice }], /Devices/],
+  ['a pipe', [{ path: 'c/pipe', type: typeflag.pipe }], /pipe/],
   ['an unknown type', [{ path: 'c/unknown', type: 'Z', content: 'x' }], /special files/],
   [
     'a duplicate file',
@@ -235,27 +237,27 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
   ['an invalid size', [{ path: 'c/x', before: pax('size', '-1') }], /invalid size/],
   [
     'an oversized long name header',
-    [{ path: 'c/x', before: extendedHeader('L', Buffer.alloc(100_000, 'a')) }],
+    [{ path: 'c/x', before: extendedHeader(typeflag.gnuLongName, Buffer.alloc(100_000, 'a')) }],
     /too large \(100000 bytes/,
   ],
   [
     'an oversized PAX header',
-    [{ path: 'c/x', before: extendedHeader('x', Buffer.alloc(2_000_000, 'a')) }],
+    [{ path: 'c/x', before: extendedHeader(typeflag.pax, Buffer.alloc(2_000_000, 'a')) }],
     /too large \(2000000 bytes/,
   ],
   [
     'a malformed PAX header',
-    [{ path: 'c/x', before: extendedHeader('x', Buffer.from('99 path=c/y')) }],
+    [{ path: 'c/x', before: extendedHeader(typeflag.pax, Buffer.from('99 path=c/y')) }],
     /corrupt/,
   ],
   ['a name longer than NAME_MAX', [{ path: `c/${'n'.repeat(300)}`, content: 'x' }], /too long/],
   ['a path longer than PATH_MAX', [{ path: `c/${'n/'.repeat(3000)}x`, content: 'x' }], /too long/],
   [
     'a name with invalid UTF-8',
-    [{ path: 'c/x', before: extendedHeader('L', Buffer.from('632fff00', 'hex')) }],
+    [{ path: 'c/x', before: extendedHeader(typeflag.gnuLongName, Buffer.from('632fff00', 'hex')) }],
     /not valid UTF-8/,
   ],
-  ['a GNU sparse file', [{ path: 'c/sparse', type: 'S', content: 'x' }], /Sparse/],
+  ['a GNU sparse file', [{ path: 'c/sparse', type: typeflag.gnuSparse, content: 'x' }], /Sparse/],
   ['a PAX sparse file', [{ path: 'c/sparse', content: 'x', before: pax('GNU.sparse.major', '1') }], /Sparse/],
   [
     'two names that differ in case',
@@ -292,7 +294,7 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
   ],
   [
     'a symlink to a Windows drive',
-    [{ path: 'c/link', type: '2', target: 'C:\\x' }],
+    [{ path: 'c/link', type: typeflag.symlink, target: 'C:\\x' }],
     /symlink points outside/,
     { isWindows: true },
   ],
@@ -322,15 +324,15 @@ it.skipIf(process.platform === 'win32')(
   async () => {
     const skipped = await unpack(
       [
-        { path: 'c/', type: '5', mode: 0o7777 },
+        { path: 'c/', type: typeflag.folder, mode: 0o7777 },
         { path: 'c/tool', content: '#!', mode: 0o6755 },
         { path: 'c/open', content: 'x', mode: 0o666 },
-        { path: 'c/closed/', type: '5', mode: 0 },
+        { path: 'c/closed/', type: typeflag.folder, mode: 0 },
         { path: 'c/closed/file', content: 'in', mode: 0 },
         { path: 'c/deep/nested/file', content: 'deep' },
-        { path: 'c/deep/link', type: '2', target: '../tool' },
-        { path: 'c/loop', type: '2', target: 'loop' },
-        { path: 'c/hard', type: '1', target: 'c/tool' },
+        { path: 'c/deep/link', type: typeflag.symlink, target: '../tool' },
+        { path: 'c/loop', type: typeflag.symlink, target: 'loop' },
+        { path: 'c/hard', type: typeflag.hardLink, target: 'c/tool' },
         { path: 'c/empty' },
       ],
       await detectFileSystemRules(path.join(folder, 'in')),

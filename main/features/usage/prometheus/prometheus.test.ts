@@ -73,7 +73,7 @@ describe('detectEndpoint', () => {
       'Mimir',
       'http:mimir-nginx:80',
     ],
-  ])('detects %o', (object, product, id) => {
+  ])('detects Service $0.metadata.name', (object, product, id) => {
     const detected = detectEndpoint(object)
     expect(detected?.product).toBe(product)
     expect(detected && endpointId(detected)).toBe(`monitoring/${id}`)
@@ -87,7 +87,7 @@ describe('detectEndpoint', () => {
     service('prometheus', [{ name: 'web', port: 9090, protocol: 'UDP' }]),
     {},
     { metadata: null, spec: 'x' },
-  ])('ignores %o', object => expect(detectEndpoint(object)).toBeNull())
+  ])('ignores an unrelated or unusable Service: %j', object => expect(detectEndpoint(object)).toBeNull())
 
   test('prefers aggregators to single servers', () => {
     const detected = [
@@ -154,7 +154,7 @@ describe('responses', () => {
     expect(() => parseMatrix(value, '')).toThrow(/did not return a range query result/),
   )
 
-  test('rejects invalid JSON without quoting it', async () => {
+  test('rejects invalid JSON without including the body in the error', async () => {
     const body = (async function* () {
       yield Buffer.from('upstream unavailable')
     })()
@@ -171,7 +171,7 @@ describe('responses', () => {
   })
 })
 
-test('reports an internal error during the search', async () => {
+test('reports an internal error while searching for a Prometheus Service', async () => {
   const onRejection = vi.fn<(error: unknown) => void>()
   const originalListeners = process.listeners('unhandledRejection')
   process.removeAllListeners('unhandledRejection')

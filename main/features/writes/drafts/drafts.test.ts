@@ -41,9 +41,11 @@ it('clears drafts from memory and disk, except those being applied', async () =>
   const sentId = await openDraft(drafts, 'a: 3')
   await drafts.markSent(sentId, [])
   expect(idsOnDisk()).toEqual(new Set([restoredId, openId, sentId]))
-  if (process.platform !== 'win32') expect(statSync(folder).mode & 0o077).toBe(0)
-  if (process.platform !== 'win32')
+  if (process.platform !== 'win32') {
+    // Only the owner has access.
+    expect(statSync(folder).mode & 0o077).toBe(0)
     for (const name of readdirSync(folder)) expect(statSync(join(folder, name)).mode & 0o077).toBe(0)
+  }
   await drafts.clear()
   expect(idsOf(drafts)).toEqual([sentId])
   expect(idsOnDisk()).toEqual(new Set([sentId]))
@@ -93,7 +95,7 @@ it('never saves a draft that was opened with a Secret, even after the Secret is 
   expect(idsOnDisk()).toEqual(new Set([regularId]))
 })
 
-it('allows sending despite disk errors and saves everything after recovery', async () => {
+it('marks a draft as sent despite disk errors, and saves it once the folder is writable', async () => {
   const drafts = createDrafts()
   const id = await openDraft(drafts, 'a: 1')
   rmSync(folder, { recursive: true })

@@ -26,7 +26,8 @@ function pickIdentity({ apiVersion, kind, metadata }: KubeObject): KubeObject {
   const { name, namespace, uid, resourceVersion, deletionTimestamp, managedFields } = metadata
   return JSON.parse(
     JSON.stringify({
-      ...{ apiVersion, kind },
+      apiVersion,
+      kind,
       metadata: { name, namespace, uid, resourceVersion, deletionTimestamp, managedFields },
     }),
   ) as KubeObject

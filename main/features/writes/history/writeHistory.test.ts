@@ -19,8 +19,8 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const entry = (title: string, context = 'c'): Omit<StoredEntry, 'id'> => ({
-  ...{ at: 1, context, contextName: context, ref: null, kind: 'Pod', title, method: 'POST', path: '/p' },
-  ...{ outcome: 'done', message: '', fields: ['spec.replicas'], canUndo: false },
+  at: 1, context, contextName: context, ref: null, kind: 'Pod', title, method: 'POST', path: '/p',
+  outcome: 'done', message: '', fields: ['spec.replicas'], canUndo: false,
 })
 const rethrow = (error: unknown): void => {
   throw error
@@ -57,7 +57,7 @@ it('skips a truncated line and keeps the file private', async () => {
   expect(readFileSync(file, 'utf8')).toContain('"title":"a"')
 })
 
-it('clears memory and both files, then accepts new entries', async () => {
+it('clears the in-memory entries and the current and rotated files, then accepts new entries', async () => {
   const previousHistory = new WriteHistory(folder, rethrow)
   const oldId = previousHistory.add(entry('entry from a previous session'))
   const file = join(folder, 'journal.jsonl')

@@ -92,11 +92,11 @@ export async function planStep(
     result: outcome.result,
     parent: isScale ? await readIfAllowed(api, { ref: request.ref }, context.signal) : null,
     step: {
-      ...{ index, context: api.context, ref: request.ref, kind: request.kind, title: request.title },
+      index, context: api.context, ref: request.ref, kind: request.kind, title: request.title,
       method: methodOf(request),
       path: formatPathWithQuery(finalRequest),
       body: formatBody(request, deps),
-      ...{ live, result, changes, immutableChanges },
+      live, result, changes, immutableChanges,
       conflicts,
       warnings: [...(request.warnings ?? []), ...outcome.warnings],
       ...(problem === undefined ? {} : { problem: summarizeError(problem, conflicts, immutableChanges) }),

@@ -26,8 +26,8 @@ export function assertNoConcurrentChanges(
     ...step.changes.filter(({ cause }) => cause.by === 'mine').map(({ path }) => path),
     ...(applied === null || live === null ? [] : findAffectedPaths(applied, request, live, before)),
   ].filter(path => {
-    const current = valueAt(before, path)
-    return !isSame(current, valueAt(live, path)) && !isSame(current, valueAt(result ?? applied, path))
+    const value = valueAt(before, path)
+    return !isSame(value, valueAt(live, path)) && !isSame(value, valueAt(result ?? applied, path))
   })
   if (changedPaths.length > 0) throw concurrentChangeError(changedPaths)
 }

@@ -4,8 +4,7 @@ import type { PlannedRequest } from '../types.ts'
 import { createOrderedExecutor } from './execute.ts'
 
 const request = (title: string, after: readonly number[]): PlannedRequest => ({
-  ...{ ref: null, kind: 'ConfigMap', title, method: 'PATCH', path: '/', dryRun: 'none' },
-  ...{ after: [...after] },
+  ref: null, kind: 'ConfigMap', title, method: 'PATCH', path: '/', dryRun: 'none', after: [...after],
 })
 const steps = [
   request('prerequisite', []),
@@ -33,15 +32,15 @@ async function execute(phases: StepPhase[]): Promise<readonly StepPhase[]> {
 
 it('fails only the dependents of a failed step', async () => {
   expect(await execute(['failed', 'waiting', 'waiting', 'waiting'])).toEqual([
-    ...(['failed', 'failed', 'failed', 'done'] as const),
+    'failed', 'failed', 'failed', 'done',
   ])
 })
 
 it('runs steps whose prerequisites succeeded or were skipped', async () => {
   expect(await execute(['skipped', 'waiting', 'waiting', 'done'])).toEqual([
-    ...(['skipped', 'done', 'done', 'done'] as const),
+    'skipped', 'done', 'done', 'done',
   ])
   expect(await execute(['waiting', 'waiting', 'waiting', 'done'])).toEqual([
-    ...(['done', 'done', 'done', 'done'] as const),
+    'done', 'done', 'done', 'done',
   ])
 })

@@ -17,9 +17,8 @@ export interface RunDependencies {
   readonly onEnd: (run: LiveRun) => void
 }
 
-const phases: readonly StepPhase[] = [
-  ...(['waiting', 'sending', 'done', 'unchanged', 'failed', 'held', 'unknown', 'skipped'] as const),
-]
+/** A `held` step is temporarily blocked, for example by a PodDisruptionBudget. */
+const phases = ['waiting', 'sending', 'done', 'unchanged', 'failed', 'held', 'unknown', 'skipped'] as const
 const minPublishIntervalMs = 40
 /** Larger responses are not kept. Measured in JSON characters. */
 const maxResponseLength = 4_000_000

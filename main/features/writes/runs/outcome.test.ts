@@ -71,7 +71,7 @@ it.each([
   expect(inferOutcome(planned, before, current, []).state).toBe(state)
 })
 
-it('treats rejected and unsent requests as not applied', () => {
+it('treats the outcome as unknown after a reset or timeout, but not for rejected or unsent requests', () => {
   const message = 'm'
   expect(isOutcomeUnknown({ kind: 'unreachable', message, reason: 'ECONNREFUSED' })).toBe(false)
   expect(isOutcomeUnknown({ kind: 'unreachable', message, reason: 'ECONNRESET' })).toBe(true)

@@ -90,7 +90,8 @@ async function send(
       : null
   const body = conditionalBody ?? baseBody
   const write: ConsentedRequest = {
-    ...{ method, path },
+    method,
+    path,
     ...(query === undefined ? {} : { query }),
     ...(contentType === undefined ? {} : { contentType }),
     ...(body === undefined ? {} : { body }),

@@ -44,8 +44,8 @@ export async function joinFilesForEditing(
     throw invalidError('NoText', 'Cannot edit an archive or binary file. Open archives as snapshots instead.')
   const [first] = files
   if (files.length === 1 && first !== undefined && first.readError === undefined) return first.text
-  const [firstError] = (await parseFiles(files, worker)).flatMap(({ fileErrors, isBroken }) =>
-    isBroken ? fileErrors : [],
+  const [firstError] = (await parseFiles(files, worker)).flatMap(({ fileErrors, isUnreadable }) =>
+    isUnreadable ? fileErrors : [],
   )
   if (firstError !== undefined) throw invalidError('UnreadableText', formatFileError(firstError))
   return concatFiles(files).text
@@ -73,7 +73,7 @@ async function parseFiles(files: readonly ManifestFile[], worker: ManifestWorker
       text,
       fileErrors,
       hasObjects: objects.length > 0,
-      isBroken: readError !== undefined || values.includes(undefined),
+      isUnreadable: readError !== undefined || values.includes(undefined),
     })
     // Yield, because small files are parsed on this thread and there may be thousands.
     await setImmediate()

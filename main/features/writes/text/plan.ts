@@ -146,7 +146,7 @@ async function buildPlanInput(
     contextLabel,
   )
   return {
-    ...{ title, requests, getConsequences: getManifestConsequences, previewPods: true },
+    title, requests, getConsequences: getManifestConsequences, previewPods: true,
     // Skip the rename check on a partial retry, which may exclude the opened object.
     consequences: items.length === parsed.objects.length ? getRenameWarnings(draftMetadata, items) : [],
     replan: (retryIds, replanSignal) =>

@@ -58,7 +58,9 @@ function newSlice(
     apiVersion: 'discovery.k8s.io/v1',
     kind: 'EndpointSlice',
     metadata: {
-      ...{ name: `${name}-${cluster.hashSuffix(5, 'slice', uid)}`, namespace, generation: 1 },
+      name: `${name}-${cluster.hashSuffix(5, 'slice', uid)}`,
+      namespace,
+      generation: 1,
       labels: {
         ...labels,
         'endpointslice.kubernetes.io/managed-by': 'endpointslice-controller.k8s.io',
@@ -66,7 +68,9 @@ function newSlice(
       },
       ownerReferences: [newControllerRef(service)],
     },
-    ...{ addressType: 'IPv4', endpoints, ports },
+    addressType: 'IPv4',
+    endpoints,
+    ports,
   }
 }
 

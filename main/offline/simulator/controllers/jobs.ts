@@ -74,7 +74,7 @@ export function reconcileCronJob(cluster: Cluster, cronJob: KubeObject): void {
     .listControlled(resourceTypes.jobs, cronJob)
     .filter(job => integer(at(job, 'status', 'active')) > 0)
     .map(({ metadata: { name, namespace, uid } }) => ({
-      ...{ kind: 'Job', apiVersion: 'batch/v1', namespace, name, uid },
+      kind: 'Job', apiVersion: 'batch/v1', namespace, name, uid,
     }))
   cluster.setStatus(resource, cronJob, { active: active.length === 0 ? undefined : active })
 }

@@ -12,6 +12,7 @@ export const maxTerminationMs = 2000
 const startupMs = 1000
 /** Time from start until a Job's Pod succeeds. */
 const jobDurationMs = 4000
+const schedulingRetryMs = 2000
 
 /**
  * Simulates the scheduler and kubelets: schedules and starts new Pods, completes Job Pods, and finishes
@@ -76,7 +77,7 @@ export class Kubelet {
     const result = chooseNode(cluster, pod)
     const isScheduled = 'node' in result
     const condition = {
-      ...{ type: 'PodScheduled', status: isScheduled ? 'True' : 'False', lastProbeTime: null },
+      type: 'PodScheduled', status: isScheduled ? 'True' : 'False', lastProbeTime: null,
       lastTransitionTime:
         lastTransitionTimeIfUnchanged(pod, 'PodScheduled', isScheduled) ?? cluster.timestamp,
       ...(isScheduled ? {} : { reason: 'Unschedulable', message: result.reason }),
@@ -95,7 +96,7 @@ export class Kubelet {
       )
     else if (!wasReported)
       cluster.recordEvent(pod, 'FailedScheduling', result.reason, 'default-scheduler', 'Warning')
-    return isScheduled ? 0 : 2000
+    return isScheduled ? 0 : schedulingRetryMs
   }
 
   #terminate(pod: KubeObject): number | null {
@@ -139,12 +140,10 @@ const hash = (...parts: readonly unknown[]): string =>
 function buildContainerStatuses(pod: KubeObject, state: object, isReady: boolean, field = 'containers') {
   return listAt(pod, 'spec', field).map(container => {
     const [name, image] = [text(at(container, 'name')), text(at(container, 'image'))]
-    const isWaiting = 'waiting' in state
-    return {
-      ...{ name, image, ready: isReady, started: isReady, restartCount: 0, state, lastState: {} },
-      imageID: isWaiting ? '' : `${image.split(':')[0]}@sha256:${hash(image)}`,
-      ...(isWaiting ? {} : { containerID: `containerd://${hash(pod.metadata.uid, name)}` }),
-    }
+    const status = { name, image, ready: isReady, started: isReady, restartCount: 0, state, lastState: {} }
+    if ('waiting' in state) return { ...status, imageID: '' }
+    const imageID = `${image.split(':')[0]}@sha256:${hash(image)}`
+    return { ...status, imageID, containerID: `containerd://${hash(pod.metadata.uid, name)}` }
   })
 }
 
@@ -159,7 +158,7 @@ function buildConditions(pod: KubeObject, isReady: boolean, now: string): readon
   return types.map(type => {
     const isTrue = isReady || !type.endsWith('Ready')
     return {
-      ...{ type, status: isTrue ? 'True' : 'False', lastProbeTime: null },
+      type, status: isTrue ? 'True' : 'False', lastProbeTime: null,
       lastTransitionTime: lastTransitionTimeIfUnchanged(pod, type, isTrue) ?? now,
       ...(isTrue ? {} : { reason: 'PodCompleted' }),
     }
@@ -167,7 +166,7 @@ function buildConditions(pod: KubeObject, isReady: boolean, now: string): readon
 }
 
 function buildRunningStatus(pod: KubeObject, now: number): object {
-  const bytes = [2, 4, 6].map(offset => Number.parseInt(hash(pod.metadata.uid).slice(offset, offset + 2), 16))
+  const bytes = [2, 4].map(offset => Number.parseInt(hash(pod.metadata.uid).slice(offset, offset + 2), 16))
   const address = `10.244.${(bytes[0] ?? 0) % 3}.${2 + ((bytes[1] ?? 0) % 250)}`
   return {
     phase: 'Running',

@@ -35,7 +35,7 @@ function addRevision(
     apiVersion: 'apps/v1',
     kind: 'ControllerRevision',
     metadata: {
-      ...{ name: `${name}-${hash}`, namespace, ownerReferences: [newControllerRef(owner)] },
+      name: `${name}-${hash}`, namespace, ownerReferences: [newControllerRef(owner)],
       labels: {
         ...(fieldsOf(at(owner, 'spec', 'selector', 'matchLabels')) as Readonly<Record<string, string>>),
         'controller.kubernetes.io/hash': hash,

@@ -32,16 +32,16 @@ const served = {
 }
 
 const kubeconfig = parse(await readFile(process.argv[2] ?? '', 'utf8'))
-const server = kubeconfig.clusters[0].cluster
+const cluster = kubeconfig.clusters[0].cluster
 const token = kubeconfig.users[0].user.token
 
 function get(path, accept = 'application/json') {
   const options = {
-    ca: Buffer.from(server['certificate-authority-data'], 'base64'),
+    ca: Buffer.from(cluster['certificate-authority-data'], 'base64'),
     headers: { authorization: `Bearer ${token}`, accept },
   }
   return new Promise((resolve, reject) => {
-    request(new URL(path, server.server), options, response => {
+    request(new URL(path, cluster.server), options, response => {
       const chunks = []
       response.on('data', chunk => chunks.push(chunk))
       response.on('end', () => {
@@ -69,9 +69,9 @@ function withoutDescriptions(value, isFieldMap = false) {
 const discoveryAccept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
 const tableAccept = 'application/json;as=Table;v=v1;g=meta.k8s.io'
 
-const core = await get('/api', discoveryAccept)
-const named = await get('/apis', discoveryAccept)
-const groups = [...core.items, ...named.items]
+const coreGroup = await get('/api', discoveryAccept)
+const namedGroups = await get('/apis', discoveryAccept)
+const groups = [...coreGroup.items, ...namedGroups.items]
   .filter(group => (group.metadata.name ?? '') in served)
   .map(group => ({
     ...group,
@@ -104,7 +104,7 @@ for (const path of paths) {
   const file = `${path.replaceAll('/', '_')}.json.gz`
   await writeFile(`${folder}openapi/${file}`, gzipSync(JSON.stringify(stripped), { level: 9 }))
 }
-const pack = value => gzipSync(JSON.stringify(value), { level: 9 })
-await writeFile(`${folder}discovery.json.gz`, pack(groups))
-await writeFile(`${folder}columns.json.gz`, pack(columns))
+const gzipJson = value => gzipSync(JSON.stringify(value), { level: 9 })
+await writeFile(`${folder}discovery.json.gz`, gzipJson(groups))
+await writeFile(`${folder}columns.json.gz`, gzipJson(columns))
 await writeFile(`${folder}version.json`, `${JSON.stringify(await get('/version'), null, 2)}\n`)

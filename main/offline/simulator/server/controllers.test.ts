@@ -35,7 +35,7 @@ async function create(path: string, body: object): Promise<KubeObject> {
 const ownedBy = ({ apiVersion, kind, metadata }: KubeObject, overrides: object = {}) => ({
   ownerReferences: [{ apiVersion, kind, name: metadata.name, uid: metadata.uid, ...overrides }],
 })
-const configMapGetter = (name: string) => () => find(coreResource('configmaps'), name)
+const configMapGetter = (name: string) => find(coreResource('configmaps'), name)
 
 describe('garbage collection', () => {
   const configMapsPath = `${shopPath}/configmaps`
@@ -44,8 +44,8 @@ describe('garbage collection', () => {
     const owner = await create(configMapsPath, configMap('background-owner'))
     await create(configMapsPath, configMap('background-child', ownedBy(owner)))
     await cluster.send('DELETE', `${configMapsPath}/background-owner`)
-    expect(configMapGetter('background-owner')()).toBeNull()
-    await expect.poll(configMapGetter('background-child'), pollOptions).toBeNull()
+    expect(configMapGetter('background-owner')).toBeNull()
+    await expect.poll(() => configMapGetter('background-child'), pollOptions).toBeNull()
   })
 
   it('deletes dependents before the owner with foreground propagation', async () => {
@@ -59,22 +59,22 @@ describe('garbage collection', () => {
     const deletionTimestamp = () =>
       find(coreResource('configmaps'), 'foreground-child')?.metadata.deletionTimestamp
     await expect.poll(deletionTimestamp, pollOptions).toEqual(expect.any(String))
-    expect(configMapGetter('foreground-owner')()).not.toBeNull()
+    expect(configMapGetter('foreground-owner')).not.toBeNull()
     await cluster.send(
       'PATCH',
       `${configMapsPath}/foreground-child`,
       { metadata: { finalizers: null } },
       mergePatch,
     )
-    await expect.poll(configMapGetter('foreground-owner'), pollOptions).toBeNull()
+    await expect.poll(() => configMapGetter('foreground-owner'), pollOptions).toBeNull()
   })
 
   it('keeps orphaned dependents and removes their owner references', async () => {
     const owner = await create(configMapsPath, configMap('orphan-owner'))
     await create(configMapsPath, configMap('orphan-child', ownedBy(owner)))
     await cluster.send('DELETE', `${configMapsPath}/orphan-owner`, { propagationPolicy: 'Orphan' })
-    await expect.poll(configMapGetter('orphan-owner'), pollOptions).toBeNull()
-    expect(configMapGetter('orphan-child')()?.metadata.ownerReferences).toBeUndefined()
+    await expect.poll(() => configMapGetter('orphan-owner'), pollOptions).toBeNull()
+    expect(configMapGetter('orphan-child')?.metadata.ownerReferences).toBeUndefined()
   })
 })
 
@@ -111,7 +111,7 @@ describe('namespace controller', () => {
 })
 
 describe('CRD controller', () => {
-  const kind = { kind: 'Lamp', plural: 'lamps', singular: 'lamp' }
+  const names = { kind: 'Lamp', plural: 'lamps', singular: 'lamp' }
   const schema = {
     openAPIV3Schema: {
       type: 'object',
@@ -123,7 +123,9 @@ describe('CRD controller', () => {
     kind: 'CustomResourceDefinition',
     metadata: { name: 'lamps.light.example' },
     spec: {
-      ...{ group: 'light.example', scope: 'Namespaced', names: kind },
+      group: 'light.example',
+      scope: 'Namespaced',
+      names,
       versions: [{ name: 'v1', served: true, storage: true, schema }],
     },
   }
@@ -174,9 +176,9 @@ describe('workload controllers', () => {
     const newPods = listPods('web').filter(({ metadata }) => !oldPodNames.has(metadata.name))
     expect(newPods.length).toBeGreaterThan(0)
     expect(newPods.map(pod => at(pod, 'spec', 'nodeName'))).not.toContain('mill-a1')
-    const status = () => find(appsResource('deployments'), 'web')?.status
+    const getStatus = () => find(appsResource('deployments'), 'web')?.status
     await expect
-      .poll(status, pollOptions)
+      .poll(getStatus, pollOptions)
       .toMatchObject({ replicas: 6, updatedReplicas: 6, availableReplicas: 6 })
     const listEndpoints = () =>
       cluster.store
@@ -266,13 +268,13 @@ describe('workload controllers', () => {
       'batch.kubernetes.io/controller-uid': activeJob.metadata.uid,
     })
     await create(jobsPath, job('suspended', { suspend: true }))
-    const status = (name: string) => () => find(jobsResource, name, 'platform')?.status
+    const getStatus = (name: string) => find(jobsResource, name, 'platform')?.status
     await expect
-      .poll(status('active'), pollOptions)
+      .poll(() => getStatus('active'), pollOptions)
       .toMatchObject({ succeeded: 1, completionTime: expect.any(String) })
-    expect(status('suspended')()).toMatchObject({ conditions: [{ type: 'Suspended', status: 'True' }] })
+    expect(getStatus('suspended')).toMatchObject({ conditions: [{ type: 'Suspended', status: 'True' }] })
     await cluster.send('PATCH', `${jobsPath}/suspended`, { spec: { suspend: false } }, mergePatch)
-    await expect.poll(status('suspended'), pollOptions).toMatchObject({ succeeded: 1 })
+    await expect.poll(() => getStatus('suspended'), pollOptions).toMatchObject({ succeeded: 1 })
     // Deleting a Job orphans its Pods by default.
     await cluster.send('DELETE', `${jobsPath}/active`)
     await expect.poll(() => find(jobsResource, 'active', 'platform'), pollOptions).toBeNull()

@@ -100,7 +100,7 @@ describe('discovery and OpenAPI', () => {
     }
   })
 
-  it('serve a gzipped document without descriptions for every group-version', async () => {
+  it('gzip every OpenAPI document and omit descriptions from core/v1', async () => {
     const { paths } = await getJson<{
       readonly paths: Readonly<Record<string, { readonly serverRelativeURL: string }>>
     }>(fixture.socket, '/openapi/v3')

@@ -5,8 +5,8 @@ import { type List, namesOf, pod, pods, setUpTestServer } from '#test/support/si
 
 const fixture = setUpTestServer()
 
-describe('lists', () => {
-  it('omit apiVersion and kind from built-in items', async () => {
+describe('list endpoint', () => {
+  it('omits apiVersion and kind from built-in items', async () => {
     const list = await getJson<List>(fixture.socket, '/api/v1/pods')
     expect(list).toMatchObject({ kind: 'PodList', apiVersion: 'v1', metadata: { resourceVersion: '103' } })
     expect(list.items[0]).not.toHaveProperty('kind')
@@ -14,7 +14,7 @@ describe('lists', () => {
     expect(namesOf(await getJson<List>(fixture.socket, '/api/v1/namespaces/b/pods'))).toEqual(['three'])
   })
 
-  it('paginate at the resource version of the first page', async () => {
+  it('paginates at the resource version of the first page', async () => {
     const first = await getJson<List>(fixture.socket, '/api/v1/pods?limit=1')
     expect([namesOf(first), first.metadata.remainingItemCount]).toEqual([['one'], 2])
     fixture.store.put(pods, pod('added'))
@@ -31,7 +31,7 @@ describe('lists', () => {
     expect(third.metadata).toEqual({ resourceVersion: first.metadata.resourceVersion })
   })
 
-  it('return 410 with a new token when the continue token has expired', async () => {
+  it('returns 410 with a new token when the continue token has expired', async () => {
     const first = await getJson<List>(fixture.socket, '/api/v1/pods?limit=1')
     fixture.store.put(pods, pod('zoo', 'z'))
     fixture.store.compact()
@@ -48,7 +48,7 @@ describe('lists', () => {
     expect(namesOf(rest)).toEqual(['two', 'three', 'zoo'])
   })
 
-  it('omit remainingItemCount when a selector is set', async () => {
+  it('omits remainingItemCount when a selector is set', async () => {
     fixture.store.put(pods, pod('four', 'a', {}, { app: 'x' }))
     fixture.store.put(pods, pod('five', 'a', {}, { app: 'x' }))
     const page = await getJson<List>(fixture.socket, '/api/v1/pods?limit=1&labelSelector=app%3Dx')
@@ -56,7 +56,7 @@ describe('lists', () => {
     expect(page.metadata.remainingItemCount).toBeUndefined()
   })
 
-  it('serve an exact resource version, or 410 if it is too old', async () => {
+  it('serves an exact resource version, or 410 if it is too old', async () => {
     const { version } = fixture.store
     fixture.store.put(pods, pod('later'))
     const exact = await getJson<List>(
@@ -68,7 +68,7 @@ describe('lists', () => {
     expect(old.status).toBe(410)
   })
 
-  it('support metadata-only and Table responses with includeObject', async () => {
+  it('supports metadata-only and Table responses with includeObject', async () => {
     const metadata = await getJson<List>(fixture.socket, '/api/v1/pods?limit=1', {
       accept: 'application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io',
     })
@@ -88,7 +88,7 @@ describe('lists', () => {
     }
   })
 
-  it('are gzipped if they are large and the client accepts gzip', async () => {
+  it('gzips a large response if the client accepts gzip', async () => {
     for (let index = 0; index < 2000; index++)
       fixture.store.put(pods, pod(`pod-${index}`, 'many', { filler: 'x'.repeat(100) }))
     const uncompressed = await sendRequest(fixture.socket, '/api/v1/namespaces/many/pods')
@@ -107,7 +107,7 @@ describe('lists', () => {
     ).toBeUndefined()
   })
 
-  it('stop streaming when the client disconnects', async () => {
+  it('keeps serving after a client aborts a large list request', async () => {
     for (let index = 0; index < 5000; index++)
       fixture.store.put(pods, pod(`pod-${index}`, 'many', { filler: 'x'.repeat(500) }))
     const watch = openWatch(fixture.socket, '/api/v1/pods')
@@ -127,7 +127,7 @@ describe('selectors', () => {
     ['fieldSelector=status.phase!=Running', ['y']],
     ['fieldSelector=spec.nodeName=n1,status.phase=Running', ['x']],
     ['fieldSelector=spec.nodeName=', ['y', 'z']],
-  ])('filter Pods by %s', async (query, expected) => {
+  ])('filters Pods by %s', async (query, expected) => {
     fixture.store.put(pods, pod('x', 's', { spec: { nodeName: 'n1' } }, { app: 'one' }))
     fixture.store.put(pods, pod('y', 's', { status: { phase: 'Pending' } }, { app: 'two' }))
     fixture.store.put(pods, pod('z', 's'))
@@ -135,7 +135,7 @@ describe('selectors', () => {
     expect(namesOf(list)).toEqual(expected)
   })
 
-  it('filter Events by involved object, reason, type and source', async () => {
+  it('filters Events by involved object, reason, type and source', async () => {
     const event = (name: string, podName: string, reason: string): KubeObject => ({
       apiVersion: 'v1',
       kind: 'Event',

@@ -24,7 +24,7 @@ describe('invalid requests', () => {
     ['PATCH', '/api/v1/namespaces/a/pods/one', 405, 'MethodNotAllowed'],
     ['DELETE', '/api/v1/namespaces/a/pods/one', 405, 'MethodNotAllowed'],
     ['POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', 400, 'BadRequest'],
-  ])('rejects %s %s with %d %s', async (method, path, code, reason) => {
+  ])('rejects %s %s with status %d and reason %s', async (method, path, code, reason) => {
     const response = await sendRequest(fixture.socket, path, {
       method,
       ...(method === 'POST' ? { body: 'not JSON' } : {}),
@@ -63,7 +63,7 @@ describe('invalid requests', () => {
 })
 
 describe('single objects', () => {
-  it('are served in full, as metadata, as a Table and through /status', async () => {
+  it('serves an object in full, as metadata, as a Table and through /status', async () => {
     const path = '/api/v1/namespaces/a/pods/one'
     expect(await getJson(fixture.socket, path)).toMatchObject({ kind: 'Pod', apiVersion: 'v1' })
     expect(await getJson(fixture.socket, `${path}/status`)).toMatchObject({
@@ -86,7 +86,7 @@ describe('single objects', () => {
   })
 })
 
-describe('reviews', () => {
+describe('self-subject reviews', () => {
   it.each([
     [
       '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',

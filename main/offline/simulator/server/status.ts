@@ -29,7 +29,8 @@ interface StatusExtra {
   readonly warnings?: readonly string[]
 }
 
-interface StatusBody extends Required<Pick<StatusExtra, 'metadata'>> {
+interface StatusBody {
+  readonly metadata: object
   readonly kind: 'Status'
   readonly apiVersion: 'v1'
   readonly status: 'Failure'

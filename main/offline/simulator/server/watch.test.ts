@@ -36,7 +36,7 @@ describe('watches', () => {
     await watch.ended
   })
 
-  it('send packed objects unchanged, filtered by a selector, or as a Table', async () => {
+  it('serve objects stored as JSON bytes, including with a selector and as a Table', async () => {
     const objects = ['first', 'second'].map(name => pod(name, 'packed', { status: { message: '"é"\n' } }))
     for (const object of objects) {
       const bytes = Buffer.from(JSON.stringify(object))

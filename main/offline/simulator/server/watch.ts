@@ -141,15 +141,15 @@ export class WatchStream {
     })
   }
 
-  #sendBookmark(version: number, isInitialEnd: boolean): void {
+  #sendBookmark(resourceVersion: number, isInitialEnd: boolean): void {
     if (!readFlag(this.#request.query, 'allowWatchBookmarks')) return
-    const { group, version: apiVersion, kind } = this.#request.resource
+    const { group, version, kind } = this.#request.resource
     const annotations = isInitialEnd ? { annotations: { 'k8s.io/initial-events-end': 'true' } } : {}
     // Bookmarks have no name, which KubeObject requires, hence the cast.
     this.#sendEvent('BOOKMARK', {
       kind,
-      apiVersion: group === '' ? apiVersion : `${group}/${apiVersion}`,
-      metadata: { resourceVersion: String(version), ...annotations },
+      apiVersion: group === '' ? version : `${group}/${version}`,
+      metadata: { resourceVersion: String(resourceVersion), ...annotations },
     } as unknown as KubeObject)
   }
 

@@ -24,10 +24,10 @@ describe('create and update', () => {
     expect(read.body).toEqual(created.body)
     await cluster.send('PATCH', `${shopPath}/configmaps/stored`, { data: { c: 'd' } }, mergePatch)
     await cluster.send('DELETE', `${shopPath}/configmaps/stored`)
-    const result = await watch.waitForLines(3)
+    const events = await watch.waitForLines(3)
     watch.abort()
     await watch.ended
-    expect(result.map(({ type }) => type)).toEqual(['ADDED', 'MODIFIED', 'DELETED'])
+    expect(events.map(({ type }) => type)).toEqual(['ADDED', 'MODIFIED', 'DELETED'])
     expect(cluster.store.get(configMaps, 'shop', 'stored')).toBeNull()
   })
 
@@ -165,7 +165,7 @@ describe('subresources', () => {
     ])
   })
 
-  it("rejects an eviction that violates a PDB with the API server's message", async () => {
+  it("returns the API server's error for an eviction that violates a PDB", async () => {
     const [pod] = cluster.store
       .collection({ group: '', resource: 'pods' })
       .list('shop')

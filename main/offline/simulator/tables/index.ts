@@ -63,7 +63,7 @@ export function createRowPrinter(
 ): RowPrinter {
   if (group === '' && resource === 'events') return printEventRow
   const print = printers.get(`${group}/${resource}`)
-  if (print !== undefined) return (object, now) => [nameCell(object), ...print(object, now)]
+  if (print !== undefined) return withName(print)
   return (object, now) => columns.map(column => genericCell(column.name, object, now))
 }
 

@@ -54,24 +54,24 @@ describe('printer column JSONPath', () => {
     },
   }
   it.each([
-    ['.spec.list[0].name', ['a']],
-    ['.spec.list[-1].name', ['b']],
-    ['.spec.list[*].value', ['1']],
-    ['.spec.list[?(@.value==2)].name', ['b']],
-    ['.metadata.annotations.crossplane\\.io/external-name', ['external']],
-    ["{.spec['dotted.key']}", ['dotted']],
-    ['.spec.dotted\\.key', ['dotted']],
-    ['.status.conditions[?(@.type=="Ready")].status', ['True']],
-    [`.status.conditions[?(@.type!='Ready')].status`, ['False']],
-    ['.spec.nullField', []],
-    ['.spec.absent.deeper', []],
-    ['.spec.list[5].name', []],
-    ['.spec..name', ['a']],
-    ['.constructor', []],
-  ])('evaluates %s', (path, expected) => {
+    ['.spec.list[0].name', 'a'],
+    ['.spec.list[-1].name', 'b'],
+    ['.spec.list[*].value', '1'],
+    ['.spec.list[?(@.value==2)].name', 'b'],
+    ['.metadata.annotations.crossplane\\.io/external-name', 'external'],
+    ["{.spec['dotted.key']}", 'dotted'],
+    ['.spec.dotted\\.key', 'dotted'],
+    ['.status.conditions[?(@.type=="Ready")].status', 'True'],
+    [`.status.conditions[?(@.type!='Ready')].status`, 'False'],
+    ['.spec.nullField', null],
+    ['.spec.absent.deeper', null],
+    ['.spec.list[5].name', null],
+    ['.spec..name', 'a'],
+    ['.constructor', null],
+    ])('evaluates %s to %j', (path, expected) => {
     const column = { name: 'Value', type: 'string', format: '', description: '', priority: 0 }
     const { print } = buildCustomTable({ additionalPrinterColumns: [{ ...column, jsonPath: path }] }, column)
-    expect(print(object, 0)).toEqual([expected[0] ?? null])
+    expect(print(object, 0)).toEqual([expected])
   })
 })
 
@@ -85,7 +85,7 @@ describe('malformed objects', () => {
     ),
   )
 
-  it('print one cell per column for every kind without throwing', () => {
+  it('prints one cell per column for every watchable kind', () => {
     for (const resource of resources) {
       if (resource === null || !resource.verbs.includes('watch')) continue
       for (const value of malformedValues) {

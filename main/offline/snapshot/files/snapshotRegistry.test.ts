@@ -176,8 +176,8 @@ it('cancels loading immediately on close', async () => {
 
 it('reports load errors and reloads on retry or reopen', async () => {
   const registry = createRegistry()
-  const file = await folder.write('a.yaml', configMapYaml('one'))
-  const { id, ready } = await openSnapshot(registry, [await folder.write('a.yaml', '')])
+  const file = await folder.write('a.yaml', '')
+  const { id, ready } = await openSnapshot(registry, [file])
   await expect(ready).rejects.toMatchObject({
     body: { kind: 'badConfig', context: id, message: expect.stringContaining('No objects found in a.yaml') },
   })

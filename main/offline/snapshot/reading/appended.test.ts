@@ -19,7 +19,7 @@ it.each([
     'Lists that start with kind',
     [list('a'), list('b')].map(text => `kind: List\n${text.replace('kind: List\n', '')}`).join(''),
   ],
-])('reads appended output without separators: %s', async (_label, text) => {
+])('reads concatenated kubectl output without --- separators: %s', async (_label, text) => {
   expect(await read(text)).toMatchObject({
     problems: [],
     objectKeys: ['/configmaps a/a', '/configmaps a/b', '/namespaces /a'],
@@ -42,7 +42,7 @@ it('reports a truncated List before an appended one', async () => {
   expect(objects).toBe(2)
 })
 
-it('reports an error after the items at its line in the file', async () => {
+it('reports the correct line number for an error that follows the items of a List', async () => {
   expect((await read(`${list('a')}metadata: {}\n`)).problems).toEqual([
     expect.stringContaining('a.yaml:12 Duplicate key "metadata" on lines 11 and 12.'),
   ])

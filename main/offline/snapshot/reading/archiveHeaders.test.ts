@@ -4,7 +4,15 @@ import { createTar, createZip } from '#test/support/snapshotReader.ts'
 import { ForwardReader, readTarHeaders, readZipHeaders } from './archiveHeaders.ts'
 import { isHiddenEntry } from './classifyFile.ts'
 
-/** The names need plain, prefixed and pax headers, and the zip's directory is larger than one read. */
+const tarSizeOffset = 124
+const zipSizeOffset = 24
+const zipExtraLengthOffset = 30
+const zipEndRecordLength = 22
+
+/**
+ * The name lengths exercise plain, prefixed and pax tar headers. There are enough files that the zip's central
+ * directory takes several reads.
+ */
 const files = Object.fromEntries(
   Array.from({ length: 900 }, (_, index) => [
     `${'folder/'.repeat(index % 50)}${index}.yaml`,
@@ -52,16 +60,16 @@ it.each([
   ['-0000000017\0', []],
 ])('reads the tar size field %j', async (field, expected) => {
   const tar = await createTar({ a: '' })
-  tar.write(field, 124, 'latin1')
+  tar.write(field, tarSizeOffset, 'latin1')
   expect(await collectSizes(readTarHeaders(createReader(tar)))).toEqual(expected)
 })
 
 it('finds a zip64 size after another extra field', async () => {
   // An extended timestamp field, followed by a zip64 field that holds the size.
   const extra = Buffer.from('5554010000' + '010008000700000005000000', 'hex')
-  const entry = Buffer.concat([directoryOf(createZip({ a: '' })).subarray(0, -22), extra])
-  entry.writeUInt32LE(0xffffffff, 24)
-  entry.writeUInt16LE(extra.length, 30)
+  const entry = Buffer.concat([directoryOf(createZip({ a: '' })).subarray(0, -zipEndRecordLength), extra])
+  entry.writeUInt32LE(0xffffffff, zipSizeOffset)
+  entry.writeUInt16LE(extra.length, zipExtraLengthOffset)
   expect(await collectSizes(readZipHeaders(createReader(entry)))).toEqual([['a', 5 * 2 ** 32 + 7]])
 })
 

@@ -30,18 +30,18 @@ const rejectedFor = (limit: string) => ({
   problems: [expect.stringContaining(`Skipped because the snapshot's archives contain more than ${limit}`)],
 })
 
-it.each(formats)('rejects a %s with too many files before reading any', async (type, pack) => {
-  expect(await read(`a.${type}`, await pack(manifestFiles(6)))).toMatchObject({ objects: 6, problems: [] })
-  expect(await read(`a.${type}`, await pack(manifestFiles(7)))).toMatchObject(rejectedFor('6 files'))
-  expect(await read(`a.${type}`, await pack(manifestFiles(7, 'long'.repeat(40))))).toMatchObject(
+it.each(formats)('rejects a %s with too many files before reading any', async (type, createArchive) => {
+  expect(await read(`a.${type}`, await createArchive(manifestFiles(6)))).toMatchObject({ objects: 6, problems: [] })
+  expect(await read(`a.${type}`, await createArchive(manifestFiles(7)))).toMatchObject(rejectedFor('6 files'))
+  expect(await read(`a.${type}`, await createArchive(manifestFiles(7, 'long'.repeat(40))))).toMatchObject(
     rejectedFor('6 files'),
   )
 })
 
-it.each(formats)('counts the files of archives inside a %s', async (type, pack) => {
+it.each(formats)('counts the files of archives inside a %s', async (type, createArchive) => {
   for (const [innerType, packInner] of formats) {
     const packNested = async (count: number) =>
-      pack({
+      createArchive({
         [`${'long'.repeat(40)}.${innerType}`]: await packInner(manifestFiles(count)),
         ...manifestFiles(1),
       })
@@ -50,7 +50,7 @@ it.each(formats)('counts the files of archives inside a %s', async (type, pack) 
   }
 })
 
-it('adds up the archives of a folder, and still reads its other files', async () => {
+it('applies the file limit across all archives in a folder, and still reads other files', async () => {
   await folder.write('a.tar', await createTar(manifestFiles(4)))
   await folder.write('b.zip', createZip(manifestFiles(4)))
   await folder.write('c.yaml.gz', gzipSync(configMapYaml('c')))
@@ -60,7 +60,7 @@ it('adds up the archives of a folder, and still reads its other files', async ()
   })
 })
 
-it.each(formats)('does not count folders or the files of skipped archives in a %s', async (type, pack) => {
+it.each(formats)('does not count folders or the files of skipped archives in a %s', async (type, createArchive) => {
   const inner = await createTar(manifestFiles(7))
   const files = {
     'a/': '',
@@ -68,12 +68,12 @@ it.each(formats)('does not count folders or the files of skipped archives in a %
     'audit_logs/a.tar': inner,
     'b.tar': await createTar(manifestFiles(3)),
   }
-  expect(await read(`a.${type}`, await pack(files))).toMatchObject({ objects: 3, problems: [] })
+  expect(await read(`a.${type}`, await createArchive(files))).toMatchObject({ objects: 3, problems: [] })
 })
 
-it.each(formats)('counts the files of a large archive without an extension in a %s', async (type, pack) => {
+it.each(formats)('counts the files of a large extensionless archive nested in a %s', async (type, createArchive) => {
   const inner = await createTar({ ...manifestFiles(7), padding: Buffer.alloc(2 ** 20) })
-  const file = await folder.write(`a.${type}`, await pack({ inner }))
+  const file = await folder.write(`a.${type}`, await createArchive({ inner }))
   expect(await folder.read([file], { ...defaultLimits, files: 6 })).toMatchObject(rejectedFor('6 files'))
 })
 
@@ -119,15 +119,15 @@ it.each([
   ['a.yaml', createZip],
   ['a.yaml', createTar],
   ['pod/logs.txt', createZip],
-])('rejects too much content in %s based on its declared size', async (name, pack) => {
-  expect(await read('a', await pack(oversizedFiles(name)))).toMatchObject(rejectedFor('0 GB'))
+])('rejects an archive whose %s entries declare sizes above the limit (case %#)', async (name, createArchive) => {
+  expect(await read('a', await createArchive(oversizedFiles(name)))).toMatchObject(rejectedFor('0 GB'))
 })
 
 it.each([
   ['a.bin', createTar],
   ['a.log', createZip],
-])('does not count the size of %s, which is never decompressed', async (name, pack) => {
-  expect(await read('a', await pack(oversizedFiles(name)))).toMatchObject({ objects: 1, problems: [] })
+])('does not count the size of %s, which is never decompressed', async (name, createArchive) => {
+  expect(await read('a', await createArchive(oversizedFiles(name)))).toMatchObject({ objects: 1, problems: [] })
 })
 
 it.each([

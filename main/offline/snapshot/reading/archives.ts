@@ -32,20 +32,20 @@ export class DecompressionLimiter {
     source: AsyncIterable<Uint8Array>,
     getRatio: (expanded: number) => number,
   ): AsyncGenerator<Buffer> {
-    const { ratio, ratioAllowanceBytes, expandedBytes } = this.#limits
+    const { ratio: maxRatio, ratioAllowanceBytes, expandedBytes: maxBytes } = this.#limits
     let expanded = 0
     for await (const chunk of source) {
       expanded += chunk.length
       this.#bytes += chunk.length
-      const isOverRatio = getRatio(expanded) > ratio
+      const isOverRatio = getRatio(expanded) > maxRatio
       if (isOverRatio) this.#bytesOverRatio += chunk.length
       if (isOverRatio && this.#bytesOverRatio > ratioAllowanceBytes)
         throw new LimitExceededError(
-          `The archive expands to more than ${ratio} times its size. The rest was skipped. Extract it first.`,
+          `The archive expands to more than ${maxRatio} times its size. The rest was skipped. Extract it first.`,
         )
-      if (this.#bytes > expandedBytes)
+      if (this.#bytes > maxBytes)
         throw new LimitExceededError(
-          `The archives contain more than ${Math.round(expandedBytes / 2 ** 30)} GB. The rest was skipped.`,
+          `The archives contain more than ${Math.round(maxBytes / 2 ** 30)} GB. The rest was skipped.`,
         )
       yield asBuffer(chunk)
     }

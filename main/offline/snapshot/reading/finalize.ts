@@ -113,12 +113,11 @@ function loadObjects(
   // If an object appears in several versions of the same CRD, keep the newest copy.
   const otherVersions = [...mappings]
     .filter(
-      ([entry, other]) =>
-        entry.objects !== objects &&
+      ([bucket, other]) => bucket.objects !== objects &&
         other.stored.group === stored.group &&
         other.stored.resource === stored.resource,
     )
-    .map(([entry]) => entry)
+    .map(([bucket]) => bucket)
   for (const entry of objects.values()) {
     const key = `${entry.namespace}/${entry.name}`
     if (otherVersions.every(other => !isOlder(entry, other.objects.get(key))))

@@ -146,7 +146,7 @@ it.skipIf(isWindows)('follows symlinks only inside the opened folder', async () 
   expect(bothRoots.objectKeys).toEqual([...expectedKeys, '/namespaces /a'])
 })
 
-it.skipIf(process.platform !== 'linux')('skips symlinks that have no real path', async () => {
+it.skipIf(process.platform !== 'linux')('skips symlinks into /proc', async () => {
   await folder.write('in/one.yaml', configMapYaml('one'))
   await mkdir(path.join(folder.path, 'in/fds'))
   await symlink('/proc/self/fd/0', path.join(folder.path, 'in/fds/zero'))

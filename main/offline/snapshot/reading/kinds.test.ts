@@ -70,7 +70,7 @@ it.each([
   ['path traversal in the plural', { names: { kind: 'Ox', plural: '../../v1/secrets' } }],
   ['a plural with a slash', { names: { kind: 'Ox', plural: 'oxen/status' } }],
   ['a plural in capitals', { names: { kind: 'Ox', plural: 'Oxen' } }],
-  ['a plural longer than a label', { names: { kind: 'Ox', plural: 'o'.repeat(64) } }],
+  ['a plural longer than 63 characters', { names: { kind: 'Ox', plural: 'o'.repeat(64) } }],
   ['no group', { group: '' }],
   ['a group that is a path', { group: '../farm.example' }],
   ['a group with an empty part', { group: 'farm..example' }],
@@ -89,10 +89,10 @@ it.each([
   ['group', 253, (group: string) => createObject(`${group}/v1`, 'Thing', 'x')],
   ['version', 63, (version: string) => createObject(`a.example/${version}`, 'Thing', 'x')],
 ] as const)('reports a %s longer than %i characters', async (field, maxLength, buildObject) => {
-  const read = async (length: number) =>
+  const readWithLength = async (length: number) =>
     folder.read([await folder.write('a.json', JSON.stringify(buildObject('v'.repeat(length))))])
-  expect((await read(maxLength)).problems).toEqual([])
-  expect((await read(maxLength + 1)).problems).toEqual([expect.stringContaining(`The ${field} of this`)])
+  expect((await readWithLength(maxLength)).problems).toEqual([])
+  expect((await readWithLength(maxLength + 1)).problems).toEqual([expect.stringContaining(`The ${field} of this`)])
 })
 
 it('normalizes metadata fields of the wrong type', async () => {
@@ -197,7 +197,7 @@ it.each([
     { resource: 'flowschemas', namespaced: false },
   ],
   [createObject('events.k8s.io/v1', 'Event', 'x'), { resource: 'events', namespaced: true }],
-])('infers the plural and scope of %j', async (object, expected) => {
+])('infers the plural and scope of $0.apiVersion $0.kind', async (object, expected) => {
   const { kinds, problems, objects } = await folder.read([await folder.write('a.yaml', stringify(object))])
   expect(problems).toEqual([])
   expect(kinds.inferred).toMatchObject([{ kind: object.kind, ...expected }])
@@ -372,7 +372,7 @@ it.each([
   expect(parsePathHint(label)).toEqual(hint)
 })
 
-it('includes a kind that has objects or an empty typed list', async () => {
+it('counts a kind as included if it has objects or an empty typed list', async () => {
   const list = (kind: string) => ({ apiVersion: 'v1', kind, metadata: {}, items: [] })
   const { includedKinds, kindCount, objectKeys } = await folder.read([
     await folder.write('secrets.json', JSON.stringify(list('SecretList'), null, 4)),
@@ -385,7 +385,7 @@ it('includes a kind that has objects or an empty typed list', async () => {
   expect([kindCount, objectKeys.length]).toEqual([2, 3])
 })
 
-it('reports duplicates only if their resource versions differ', async () => {
+it('reports copies with the same UID only if their resource versions differ', async () => {
   const configMapAt = (resourceVersion: string, overrides: object) => ({
     apiVersion: 'v1',
     kind: 'ConfigMap',

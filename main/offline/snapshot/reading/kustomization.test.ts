@@ -11,7 +11,7 @@ it.each([
   ['kustomization.yaml', `kind: Kustomization\n${resources}`],
   ['kustomization.yaml', `apiVersion: kustomize.config.k8s.io/v1beta1\n${resources}`],
   ['Kustomization', `apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\n${resources}`],
-])('skips %s with a note instead of a problem: %j', async (name, text) => {
+])('skips a file named %s and reports a note instead of an error (case %#)', async (name, text) => {
   const files = { 'a.yaml': configMapYaml('a'), [name]: text }
   for (const [file, content] of Object.entries(files)) await folder.write(`in/${file}`, content)
   for (const path of [`${folder.path}/in`, await folder.write('a.tar', await createTar(files))]) {

@@ -39,7 +39,10 @@ it.each([
   expect(problems[0]).toMatch(/Skipped the rest of the file after more than .* without a readable object/)
 })
 
-it.each([yaml, json])('reads past a long container log: %#', async toDocument => {
+it.each([
+  ['YAML', yaml],
+  ['JSON', json],
+])('reads past a long container log between %s documents', async (_format, toDocument) => {
   const log = `==== START logs ====\n${'a line of a log\n'.repeat(100_000)}==== END logs ====\n`
   const file = await folder.write('a.gz', gzipSync(toDocument('a') + log + toDocument('b')))
   expect(await folder.read([file], { ...limits, bytesWithoutObject: 600_000 })).toMatchObject({
@@ -59,7 +62,7 @@ it.each([
   expect(objects).toBe(1)
 })
 
-it('shares the expansion allowance among the files of an archive', async () => {
+it('shares ratioAllowanceBytes among all files of an archive', async () => {
   const padded = (name: string): string => `${configMapYaml(name)}#${' '.repeat(60_000)}`
   const zip = createZip({ 'a.yaml': padded('a'), 'b.yaml': padded('b'), 'c.yaml': configMapYaml('c') })
   const file = await folder.write('a.zip', zip)
@@ -71,7 +74,7 @@ it('shares the expansion allowance among the files of an archive', async () => {
   })
 })
 
-it('does not report truncation when memory runs out', async () => {
+it('throws without reporting a file problem if totalObjectBytes is exceeded', async () => {
   const file = await folder.write('a.json', JSON.stringify({ items: [configMap('a'), configMap('b')] }))
   const problems = new Problems()
   const result = readSnapshot({ paths: [file], limits: { ...defaultLimits, totalObjectBytes: 1 } }, problems)

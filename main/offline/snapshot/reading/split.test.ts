@@ -176,11 +176,11 @@ it.each(cases)('splits %s (%s) at any chunk size', (label, format, text, events)
 })
 
 it.each([
-  ['json', `{"a":"${'x'.repeat(200)}"}{"b":1}`, '{"b":1}'],
-  ['json', `{"items":[{"a":"${'x'.repeat(200)}"},{"b":1}]}`, '{"b":1}'],
-  ['yaml', `a: ${'x'.repeat(200)}\n---\nb: 1\n`, 'b: 1\n'],
-  ['yaml', `items:\n- a: ${'x'.repeat(200)}\n- b: 1\n`, '- b: 1\n'],
-] as const)('skips an oversized %s document and continues', (format, text, next) => {
+  ['json', 'document', `{"a":"${'x'.repeat(200)}"}{"b":1}`, '{"b":1}'],
+  ['json', 'list item', `{"items":[{"a":"${'x'.repeat(200)}"},{"b":1}]}`, '{"b":1}'],
+  ['yaml', 'document', `a: ${'x'.repeat(200)}\n---\nb: 1\n`, 'b: 1\n'],
+  ['yaml', 'list item', `items:\n- a: ${'x'.repeat(200)}\n- b: 1\n`, '- b: 1\n'],
+] as const)('skips an oversized %s %s and continues', (format, _label, text, next) => {
   for (const chunkSize of [1, 50, 1000]) {
     const events = split(format, text, chunkSize, 100)
     expect(events[0]).toEqual([

@@ -6,7 +6,7 @@ const early = '2026-01-01T01:00:00Z'
 const late = '2026-01-01T02:00:00Z'
 
 it.each([
-  ['only a write time', {}, late, late],
+  ['only the last write time', {}, late, late],
   ['a condition', { status: { conditions: [null, { lastTransitionTime: late }] } }, early, late],
   ['a heartbeat', { status: { conditions: [{ lastHeartbeatTime: late }] } }, early, late],
   ['an event', { lastTimestamp: late }, early, late],

@@ -58,7 +58,7 @@ describe('a new layout', () => {
     expect(boxOf(layout, 'x').y).toBeLessThan(boxOf(layout, 'a').y)
   })
 
-  it('stays readable when the graph is wider than the viewport', () => {
+  it('keeps the zoom above 0.8 when the graph is wider than the viewport', () => {
     const layout = runLayout([frame('g', 'a>b b>c c>d d>e e>f f>g1 g1>h')], null, 600)
     expect(layout.zoom).toBeGreaterThan(0.8)
     expect(layout.width * layout.zoom).toBeGreaterThan(600)
@@ -79,7 +79,7 @@ describe('a new layout', () => {
     expect(layout.height).toBeLessThan(500)
   })
 
-  it('puts two small frames side by side, and keeps them there as they grow', () => {
+  it('puts two small expanded groups side by side, and keeps them there as they grow', () => {
     const others = [frame('two', 'd'), frame('wide', 'e>f f>h'), card('last')]
     const layout = runLayout([frame('one', 'a>b a>c'), ...others], runLayout([frame('one', 'a'), ...others]))
     expect(boxOf(layout, 'two').y).toBe(boxOf(layout, 'one').y)
@@ -126,21 +126,21 @@ describe('an update', () => {
     }
   })
 
-  it('keeps cards in place when their order changes, and adds new cards last', () => {
+  it('keeps collapsed groups in place when their order changes, and adds new ones last', () => {
     const before = runLayout(['a', 'b', 'c'].map(card))
     const after = runLayout(['new', 'c', 'a', 'b'].map(card), before)
     expect([...after.groups.keys()]).toEqual(['a', 'b', 'c', 'new'])
     for (const id of ['a', 'b', 'c']) expect(boxOf(after, id)).toEqual(boxOf(before, id))
   })
 
-  it('fills the free space in a frame before enlarging the frame', () => {
+  it('fills the free space in a group before enlarging it', () => {
     const before = runLayout([frame('g', 'a b'), card('next')])
     expect(boxOf(runLayout([frame('g', 'a b c d'), card('next')], before), 'next')).toEqual(
       boxOf(before, 'next'),
     )
   })
 
-  it('shrinks a frame only when its layout key changes', () => {
+  it('shrinks a group only when its layout key changes', () => {
     const before = runLayout([frame('g', 'a>b a>c a>d'), card('next')])
     expect(boxOf(runLayout([frame('g', 'a>b'), card('next')], before), 'next')).toEqual(boxOf(before, 'next'))
     const relaidOut = runLayout([frame('g', 'a>b', 'changed'), card('next')], before)
@@ -162,7 +162,7 @@ describe('keyboard movement', () => {
     ['c', 'nextRow', 'one'],
     ['b', 'End', 'two'],
     ['b', 'Enter', null],
-  ])('from %s, %s selects %s', (from, command, to) => {
+  ])('with %j selected, %s targets %j', (from, command, to) => {
     expect(getNavigationTarget(boxes, from, command)).toBe(to)
   })
 })

@@ -40,8 +40,8 @@ export function Outline(props: GraphProps): ReactNode {
     const movesToChild = command === 'ArrowRight' && row?.isExpanded === true
     const next = stepIndex(movesToChild ? 'ArrowDown' : command, activeIndex, rows.length)
     if (next !== null) onSelect(rows[next]?.id ?? null)
-    else if (command === 'ArrowRight' && row?.isExpanded === false) onToggle?.(row.id)
-    else if (command === 'ArrowLeft' && row?.isExpanded === true) onToggle?.(row.id)
+    else if (command === 'ArrowRight' && row?.isExpanded === false) onToggle(row.id)
+    else if (command === 'ArrowLeft' && row?.isExpanded === true) onToggle(row.id)
     else if (command === 'ArrowLeft' && row !== undefined) onSelect(row.parent ?? row.id)
     else if (!handleSelectionKey(event, { ...props, onToggle })) return
     event.preventDefault()

@@ -38,11 +38,11 @@ it('lists each group with its nodes, and counts siblings under their own parent'
   ])
 })
 
-it('hides all descendants of a folded row', () => {
+it('hides all descendants of a collapsed row', () => {
   expect(formatRows([group('a>b a>c b>d d>e')], ['b'])).toEqual(['a 1/1', '-b 1/2', '-c 2/2'])
 })
 
-it('nests a node under its solid edge', () => {
+it('prefers a solid edge over a dashed edge when choosing the parent', () => {
   expect(formatRows([group('service~pod set>pod')])).toEqual(['service 1/2', 'set 2/2', '-pod 1/1'])
 })
 

@@ -40,6 +40,6 @@ it.each([
   ['running', true],
   ['done', false],
   ['cancelled', false],
-] as const)('treats state %s as running: %s', (state, expected) =>
+] as const)('isAuditRunning(%s) returns %s', (state, expected) =>
   expect(isAuditRunning(state)).toBe(expected),
 )

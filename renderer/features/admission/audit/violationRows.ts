@@ -122,16 +122,14 @@ export function toTableSnapshot(
   { start, rows, groups, matchCount, total }: ViolationsView,
 ): TableSnapshot {
   return {
-    ...{
-      start,
-      matching: matchCount,
-      total,
-      columns: [],
-      sources: [],
-      changesPerSecond: 0,
-      error: null,
-      isLoaded: true,
-    },
+    start,
+    matching: matchCount,
+    total,
+    columns: [],
+    sources: [],
+    changesPerSecond: 0,
+    error: null,
+    isLoaded: true,
     rows: [
       ...rows.map(row => toViolationRow(context, row)),
       ...groups.map(group => toGroupRow(context, group)),

@@ -48,7 +48,7 @@ export function ClustersView({ context }: ContextProps) {
         <span className={viewStyles.hint}>
           {skipped.length > 0
             ? `Not compared: ${skipped.join(', ')}`
-            : `${pluralize(clusters.length, 'context')}`}
+            : pluralize(clusters.length, 'context')}
         </span>
         {skipped.length > 0 && <Button onPress={() => navigate(addressOf.contexts())}>Open context…</Button>}
       </div>

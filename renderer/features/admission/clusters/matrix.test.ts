@@ -148,15 +148,25 @@ it('handles policies named after Object.prototype properties', () => {
   expect(rows).toHaveLength(2)
 })
 
-it('compares engine policies, and does not report unreadable ones as missing', () => {
+it('compares Gatekeeper templates, and does not report unreadable ones as missing', () => {
   const ref = {
     resource: { group: 'templates.gatekeeper.sh', version: 'v1', resource: 'constrainttemplates' },
     namespace: '',
     name: 't',
   }
   const template = (constraints: string): CatalogPolicy => ({
-    ...{ id: 'ConstraintTemplate/t', engine: 'Gatekeeper', kind: 'ConstraintTemplate', name: 't', ref },
-    ...{ resourceRules: [], excludedRules: [], rules: [], bindings: [], fields: [], problems: [], tools: [] },
+    id: 'ConstraintTemplate/t',
+    engine: 'Gatekeeper',
+    kind: 'ConstraintTemplate',
+    name: 't',
+    ref,
+    resourceRules: [],
+    excludedRules: [],
+    rules: [],
+    bindings: [],
+    fields: [],
+    problems: [],
+    tools: [],
     digests: { spec: 'a', constraints, exceptions: 'none' },
   })
   const cluster = (context: string, catalog: Partial<PolicyCatalog>): ComparedCluster => ({
@@ -180,7 +190,7 @@ it('compares engine policies, and does not report unreadable ones as missing', (
   ])
 })
 
-it('marks a policy whose parameters are not compared', () => {
+it('sets hasParameters for a policy with a paramKind', () => {
   const withoutParameter = policy({ name: 'a' })
   const withParameter = {
     ...policy({ name: 'b' }),

@@ -66,7 +66,7 @@ describe('findings', () => {
     [{ text: 'images unmatched' }, []],
     [{ engine: 'kyverno' }, ['a']],
     [{ engine: 'unknown-engine' }, []],
-  ])('filters by %j to %j', (filter, expected) => expect(getMatchingKeys(filter)).toEqual(expected))
+  ])('filter %j matches findings %j', (filter, expected) => expect(getMatchingKeys(filter)).toEqual(expected))
 
   it('groups by title and severity but counts each finding', () => {
     const duplicates = view.findings.map(item => ({ ...item, id: 'service-missing' as const, title: 'Same' }))

@@ -2,21 +2,21 @@ import { describe, expect, it } from 'vitest'
 import { computeTextDiff, foldText, formatTextDiff } from './textDiff.ts'
 
 const compactDiff = (before: string, after: string) =>
-  computeTextDiff(before, after).map(({ kind, text }) => `${kind[0]} ${text}`)
+  computeTextDiff(before, after).map(({ kind, text }) => `${kind} ${text}`)
 
 describe('textDiff', () => {
   it.each([
-    ['a\nb\nc\n', 'a\nx\nc\n', ['s a', 'r b', 'a x', 's c']],
-    ['', 'a\nb\n', ['a a', 'a b']],
-    ['a\nb\n', '', ['r a', 'r b']],
-    ['a\n', 'a\n', ['s a']],
-    ['a\nb\nc\nd\n', 'a\nc\nx\nd\n', ['s a', 'r b', 's c', 'a x', 's d']],
-    ['b\nb\n', 'b\nb\nb\n', ['s b', 's b', 'a b']],
+    ['a\nb\nc\n', 'a\nx\nc\n', ['same a', 'removed b', 'added x', 'same c']],
+    ['', 'a\nb\n', ['added a', 'added b']],
+    ['a\nb\n', '', ['removed a', 'removed b']],
+    ['a\n', 'a\n', ['same a']],
+    ['a\nb\nc\nd\n', 'a\nc\nx\nd\n', ['same a', 'removed b', 'same c', 'added x', 'same d']],
+    ['b\nb\n', 'b\nb\nb\n', ['same b', 'same b', 'added b']],
   ])('diffs %j and %j line by line', (before, after, lines) => {
     expect(compactDiff(before, after)).toEqual(lines)
   })
 
-  it('diffs long texts in bounded time without losing lines', () => {
+  it('diffs 20,000-line texts without losing lines', () => {
     const createLongText = (word: string) =>
       Array.from({ length: 20_000 }, (_, index) => `${word} ${index}`).join('\n')
     const lines = computeTextDiff(createLongText('a'), createLongText('b'))
@@ -24,7 +24,7 @@ describe('textDiff', () => {
   })
 })
 
-it('collapses unchanged lines that are far from a change', () => {
+it('folds unchanged lines that are far from a change', () => {
   const before = Array.from({ length: 20 }, (_, index) => `line ${index}`)
   const after = before.with(10, 'other')
   const parts = foldText(computeTextDiff(before.join('\n'), after.join('\n')))

@@ -18,6 +18,6 @@ it.each([
   [5, 1],
   [500_000, 50],
   [9_000_000, 100],
-])('converts a cost of %i to %i%%', (cost, percent) => expect(getCostPercent(cost)).toBe(percent))
+])('converts a cost of %i to %i%% of the limit', (cost, percent) => expect(getCostPercent(cost)).toBe(percent))
 
 it('formats a cost with its limit', () => expect(formatCost(1234)).toBe('CEL cost 1,234 (limit 1,000,000)'))

@@ -22,7 +22,7 @@ describe('evaluation errors', () => {
   it.each([
     ['replicaz', 'no such key: replicaz. Did you mean replicas?'],
     ['template', 'no such key: template'],
-  ])('suggests a similar field for %s if one exists', (key, expected) => {
+  ])('formats the error for the missing key %j as %j', (key, expected) => {
     expect(formatEvaluationError(`no such key: ${key}`, emptyExpression, schema)).toBe(expected)
     expect(formatEvaluationError(`no such key: ${key}`, emptyExpression, null)).toBe(`no such key: ${key}`)
   })

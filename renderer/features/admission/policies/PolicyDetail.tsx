@@ -9,7 +9,7 @@ import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
 import { toResource } from '#shared/kube/index.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
-import detail from '../detail/Detail.module.css'
+import detailStyles from '../detail/Detail.module.css'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
 import { getExampleRequests } from '../trace/ruleRequests.ts'
 import { useCanWrite } from '../useCanWrite.ts'
@@ -116,7 +116,7 @@ function RelatedObjects({ context, policy }: Pick<PolicyDetailProps, 'context' |
     <Section key={role} title={role === 'Exception' ? 'Exceptions' : role}>
       <ul className="spaced-column">
         {objects.map(({ ref, note }) => (
-          <li key={`${ref.namespace}/${ref.name}`} className={detail.row}>
+          <li key={`${ref.namespace}/${ref.name}`} className={detailStyles.row}>
             <ObjectLink context={context} target={ref} />
             <span className="note-text">{note}</span>
           </li>

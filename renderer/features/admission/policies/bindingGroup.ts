@@ -53,7 +53,7 @@ export function buildBindingGraph(
   }
   for (const binding of policy.bindings) {
     const { id, name, role, actions, parameter } = binding
-    const from = addNode('policy', {
+    const bindingNodeId = addNode('policy', {
       id: `binding ${id}`,
       icon: Link,
       caption: `${role} · ${actions.join(', ')}`,
@@ -62,7 +62,7 @@ export function buildBindingGraph(
     })
     if (isMissing) continue
     const names = resolveNames(binding)
-    const scope = addNode(from, {
+    const scope = addNode(bindingNodeId, {
       id: `scope ${id}`,
       icon: Folder,
       caption: 'Namespaces',

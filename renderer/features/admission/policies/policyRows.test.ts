@@ -77,16 +77,16 @@ it.each([
 
 it.each([
   ['a finished audit', createResults({}), '0'],
-  ['violations', createResults({}, {}, counts(3)), '3'],
-  ['an undecided result', createResults({}, {}, counts(0, { isPartial: true })), 'Unknown'],
+  ['an audit with violations', createResults({}, {}, counts(3)), '3'],
+  ['a partial result', createResults({}, {}, counts(0, { isPartial: true })), 'Unknown'],
   ['a load error', createResults({ gaps: [{}] }, {}, counts(3)), '3+'],
   ['counts that lag behind the audit', createResults({ run: 'b' }), 'Not audited'],
   ['reported violations only', createResults({ state: 'cancelled' }, {}, counts(3, { reported: 2 })), '2'],
   ['a canceled audit', createResults({ state: 'cancelled' }), 'Not audited'],
-  ['a draft', createResults({}, { draft: '' }), 'Not audited'],
-  ['another policy', createResults({}, { policies: ['no-delete'] }), 'Not audited'],
+  ['an audit of a draft', createResults({}, { draft: '' }), 'Not audited'],
+  ['an audit of another policy', createResults({}, { policies: ['no-delete'] }), 'Not audited'],
   ['an audit older than the policy', createResults({ durationMs: 200 }), 'Not audited'],
-])('never counts unchecked objects as passed: %s', (_, audit, text) => {
+])('fills the Violations column for %s', (_, audit, text) => {
   expect(buildPolicyRows(catalog, audit, false).map(({ cells }) => cells[violationsColumn])).toEqual([
     'Not audited',
     text,

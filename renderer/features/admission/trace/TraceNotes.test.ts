@@ -5,7 +5,7 @@ import { describeMaxDelay } from './TraceNotes.tsx'
 const validating = (timeoutSeconds: number) => webhook('v', { phase: 'validatingWebhook', timeoutSeconds })
 
 it('adds up mutating timeouts and the longest validating timeout', () => {
-  const steps = [webhook('a'), webhook('b', { timeoutSeconds: 5 }), validating(3), validating(7)]
+  const steps = [webhook('a', { timeoutSeconds: 10 }), webhook('b', { timeoutSeconds: 5 }), validating(3), validating(7)]
   expect(describeMaxDelay(steps)).toContain('by 22 s')
 })
 

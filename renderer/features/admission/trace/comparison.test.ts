@@ -17,23 +17,23 @@ const observedStep = (overrides: Partial<TraceStep>) => step({ certainty: 'obser
 const status = (code: number) => ({ code, reason: '', message: '' })
 
 it.each<[string, TraceStep, TraceStep, boolean]>([
-  ['the same outcome matches', step({}), observedStep({}), false],
-  ['a different outcome differs', step({}), observedStep({ outcome: 'denied' }), true],
+  ['does not flag the predicted outcome', step({}), observedStep({}), false],
+  ['flags a different outcome', step({}), observedStep({ outcome: 'denied' }), true],
   [
-    'a different status code differs',
+    'flags a different status code',
     step({ outcome: 'denied', status: status(422) }),
     observedStep({ outcome: 'denied', status: status(403) }),
     true,
   ],
   [
-    'an unknown prediction never differs',
+    'does not flag a step whose prediction was unknown',
     step({ outcome: 'called', certainty: 'unknown' }),
     observedStep({ outcome: 'denied' }),
     false,
   ],
-  ['an unobserved step never differs', step({}), step({ outcome: 'denied' }), false],
-  ['an unpredicted step differs', step({}), observedStep({ binding: 'c', outcome: 'denied' }), true],
-])('compares with the prediction: %s', (_, predicted, actual, differs) => {
+  ['does not flag an unobserved step', step({}), step({ outcome: 'denied' }), false],
+  ['flags an unpredicted step', step({}), observedStep({ binding: 'c', outcome: 'denied' }), true],
+])('compareSteps %s', (_, predicted, actual, differs) => {
   expect(compareSteps([actual], [predicted])[0]?.differs).toBe(differs)
 })
 
@@ -57,13 +57,13 @@ const createTrace = (overrides: Partial<Trace>): Trace => ({
 })
 
 it.each<[string, Partial<Trace>, boolean]>([
-  ['identical trace', {}, false],
-  ['only the reason text differs', { steps: [step({ reason: 'in 3 s' })] }, false],
-  ['different verdict', { verdict: 'denied' }, true],
-  ['additional step', { steps: [step({}), step({ name: 'q' })] }, true],
-  ['different outcome', { steps: [step({ outcome: 'denied' })] }, true],
-  ['additional warning', { warnings: ['w'] }, true],
-])('detects a changed trace: %s', (_label, overrides, hasChanged) => {
+  ['returns false for an identical trace', {}, false],
+  ['ignores the reason text', { steps: [step({ reason: 'in 3 s' })] }, false],
+  ['detects a different verdict', { verdict: 'denied' }, true],
+  ['detects an additional step', { steps: [step({}), step({ name: 'q' })] }, true],
+  ['detects a different outcome', { steps: [step({ outcome: 'denied' })] }, true],
+  ['detects an additional warning', { warnings: ['w'] }, true],
+])('hasTraceChanged %s', (_label, overrides, hasChanged) => {
   expect(hasTraceChanged(createTrace({}), createTrace(overrides))).toBe(hasChanged)
   expect(hasTraceChanged(null, createTrace(overrides))).toBe(false)
 })

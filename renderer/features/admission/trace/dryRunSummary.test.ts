@@ -26,7 +26,7 @@ it.each<[Partial<TraceQuery>, string, string]>([
     'ada',
     'The request to create Deployment/scale in namespace shop is sent as jane in 2 groups, impersonated by ada.',
   ],
-])('describes a dry run: %o as %s', (overrides, currentUser, expected) => {
+])('describes a dry run with the overrides %j and current user %j', (overrides, currentUser, expected) => {
   const lines = describeDryRun({ ...request, ...overrides }, { kind: 'Deployment', currentUser })
   expect(lines[0]).toBe(expected)
   expect(lines.join(' ')).toMatch(/Matching webhooks are called.*stores nothing/)

@@ -52,7 +52,7 @@ it('marks the line of a field, or the parent of a missing field', () => {
   ])
 })
 
-it('keeps the parent keys of a notable line unfolded', () => {
+it('does not fold the parent keys of a line that matches the predicate', () => {
   const object = { spec: { args: [...'abcdefghij'] } }
   const ranges = foldLines(diffTrace([object], []), ({ text }) => text.endsWith('- j'))
   expect(ranges.map(({ type, from, to }) => `${type} ${from}-${to}`)).toEqual([

@@ -20,7 +20,7 @@ it.each([
   ['spec:\n  kind: Deployment\n', { apiVersion: '', kind: '', namespace: '', name: '' }],
   ['', { apiVersion: '', kind: '', namespace: '', name: '' }],
   ['::: not yaml {{{', { apiVersion: '', kind: '', namespace: '', name: '' }],
-])('finds the identity of %j', (text, identity) => expect(parseManifestIdentity(text)).toEqual(identity))
+])('reads apiVersion, kind, namespace and name from %j', (text, identity) => expect(parseManifestIdentity(text)).toEqual(identity))
 
 it('searches only the start of a long text', () => {
   const startMs = performance.now()
@@ -31,7 +31,7 @@ it('searches only the start of a long text', () => {
   expect(braces).toEqual({ apiVersion: '', kind: '', namespace: '', name: '' })
 })
 
-it('finds no resource for a kind that is not served', () => {
+it('finds the resource only if its kind and version are served', () => {
   const info = { group: 'apps', version: 'v1', kind: 'Deployment', resource: 'deployments' }
   const discovery = { resources: [info] } as unknown as Parameters<typeof findServedKind>[0]
   expect(findServedKind(discovery, web)).toBe(info)

@@ -72,7 +72,7 @@ describe('the diff of a traced object', () => {
     expect(diffTrace([], [])).toEqual([])
   })
 
-  it('treats a missing object version as empty', () => {
+  it('does not throw if an object version is missing', () => {
     expect(() => diffTrace([submitted], [{ index: 0, before: 0, after: 9 }])).not.toThrow()
   })
 })

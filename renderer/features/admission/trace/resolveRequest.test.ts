@@ -62,14 +62,14 @@ it.each<[Partial<AdmissionQuery>, string]>([
   [{}, 'kind'],
   [{ object: text(' \n') }, 'text'],
   [{ resource: pods, object: { type: 'stored' } }, 'name'],
-])('reports that %j is missing the %s', (overrides, field) =>
+])('reports the query %j as incomplete, with the missing field %j', (overrides, field) =>
   expect(resolve(overrides)).toEqual({ type: 'missing', field }),
 )
 
 it.each([
   ['kind: [', 'The object has no kind. Set apiVersion and kind in the YAML, or use the Kind menu.'],
   ['apiVersion: x.io/v1\nkind: Widget\n', 'The API server does not serve Widget in x.io/v1.'],
-])('reports the missing kind of %j', (yaml, kindError) => {
+])('reports a missing or unserved kind in %j', (yaml, kindError) => {
   expect(resolve({ object: text(yaml) })).toMatchObject({ type: 'complete', kind: null, kindError })
 })
 

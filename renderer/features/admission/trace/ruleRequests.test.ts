@@ -34,7 +34,7 @@ it.each([
   ['skips wildcards', [rule(['*', '*/*', 'pods/*'])], []],
   ['skips unserved resources', [rule(['jobs']), rule(['pods'], ['*'], ['apps'])], []],
   [
-    'respects the limit',
+    'stops at the limit of 2 requests',
     [rule(['pods', 'deployments', 'horizontalpodautoscalers'])],
     ['CREATE v1/pods', 'CREATE v1/deployments'],
   ],

@@ -4,9 +4,9 @@ import { step, trace, webhook } from '#test/support/admission/trace.ts'
 import { buildStages } from './stages.ts'
 
 const summaries = (overrides: Partial<Trace>) =>
-  buildStages(trace(overrides)).map(({ title, summary, tone }) => `${title}: ${summary}, ${tone}`)
+  buildStages(trace(overrides)).map(({ title, summary, tone }) => `${title}: ${summary} (tone: ${tone})`)
 
-it('assigns built-in steps to the stages before, in and after validation', () => {
+it('assigns built-in steps to the plugins, validation and quota stages', () => {
   const steps = [
     step({ phase: 'schema', outcome: 'mutated' }),
     step({ phase: 'builtIn', kind: 'LimitRanger' }),
@@ -37,16 +37,16 @@ it('summarizes a stage by its worst result', () => {
     webhook('c', { phase: 'validatingWebhook', outcome: 'skipped', isNotReached: true }),
   ]
   expect(summaries({ steps })).toEqual([
-    'Authorization: None, null',
-    'Mutating policies: No match, null',
-    'Mutating webhooks: 1 unknown, unknown',
-    'Validation: None, null',
-    'Validating policies: 1 denied, bad',
-    'Validating webhooks: Not reached, null',
+    'Authorization: None (tone: null)',
+    'Mutating policies: No match (tone: null)',
+    'Mutating webhooks: 1 unknown (tone: unknown)',
+    'Validation: None (tone: null)',
+    'Validating policies: 1 denied (tone: bad)',
+    'Validating webhooks: Not reached (tone: null)',
   ])
 })
 
 it('shows a stage whose configuration could not be listed as unknown', () => {
   const gaps = [{ kind: 'denied' as const, message: 'cannot list resource "validatingadmissionpolicies"' }]
-  expect(summaries({ steps: [step()], gaps })).toContain('Validating policies: Not loaded, unknown')
+  expect(summaries({ steps: [step()], gaps })).toContain('Validating policies: Not loaded (tone: unknown)')
 })

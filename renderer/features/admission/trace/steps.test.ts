@@ -12,7 +12,7 @@ it.each<[Partial<TraceStep>, string | null, string]>([
   [{ outcome: 'error' }, 'warning', 'error ignored'],
   [{ outcome: 'mutated' }, 'good', 'changed'],
   [{ outcome: 'skipped', isNotReached: true }, null, 'not reached'],
-])('shows %j as %s, %s', (overrides, tone, label) => {
+])('gives the step %j the tone %s and the label "%s"', (overrides, tone, label) => {
   expect([stateTones[getStepState(step(overrides))], getOutcomeLabel(step(overrides))]).toEqual([tone, label])
 })
 
@@ -44,7 +44,7 @@ it.each([
       '1 did not match (folded)',
     ],
   ],
-])('lists the cause first and folds the rest (kind only: %s)', (isKindOnly, titles) => {
+])('lists the denying step first and folds irrelevant steps when isKindOnly is %s', (isKindOnly, titles) => {
   const groups = groupSteps(compareSteps(steps, null), isKindOnly)
   expect(groups.map(({ title, isFolded }) => (isFolded ? `${title} (folded)` : title))).toEqual(titles)
 })

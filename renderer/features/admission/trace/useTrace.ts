@@ -60,8 +60,8 @@ export function useTrace(context: ContextId, input: TraceQuery | null): TraceSta
       'admission.trace',
       { context, query: initialQuery },
       {
-        value: (received, isOutdated) => {
-          if (isOutdated) return
+        value: (received, isForOldRequest) => {
+          if (isForOldRequest) return
           const view = withObjects(received)
           const sentQuery = lastSent.current ?? initialQuery
           const isStale = latest.current !== lastSent.current || view.state !== 'traced'

@@ -103,6 +103,6 @@ it.each<[boolean, string[], Trace['verdict'], string]>([
   [true, [], 'unknown', 'Dry run: allowed.'],
   [false, [], 'denied', 'Dry run: denied (422 Invalid), as predicted.'],
   [false, ['x'], 'allowed', 'Dry run: denied (422 Invalid), with 1 difference from the prediction.'],
-])('compares dry run %# with the prediction', (allowed, differences, verdict, text) => {
+])('formats a dry run result (allowed: %s, differences: %j, predicted: %s)', (allowed, differences, verdict, text) => {
   expect(formatDryRunResult({ allowed, code: 422, reason: 'Invalid', differences }, verdict)).toBe(text)
 })

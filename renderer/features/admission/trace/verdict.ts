@@ -73,11 +73,11 @@ export function getRequestVerdict(trace: Trace, subject: string): Verdict {
   if (verdict === 'denied') return createVerdict('bad', formatDeniedHeadline(denial, subject), denial, [])
   if (verdict === 'allowed') {
     const warning = steps.find(step => getStepState(step) === 'warned')
-    const { length } = trace.warnings
-    const headline = `The ${subject} is allowed${length === 0 ? '' : ` with ${pluralize(length, 'warning')}`}`
+    const count = trace.warnings.length
+    const headline = `The ${subject} is allowed${count === 0 ? '' : ` with ${pluralize(count, 'warning')}`}`
     if (findUnmodeledKind(trace) !== null)
       return createVerdict('unknown', `${headline}, but its validation was not checked`, warning, [])
-    return createVerdict(length === 0 && warning === undefined ? 'good' : 'warning', headline, warning, [])
+    return createVerdict(count === 0 && warning === undefined ? 'good' : 'warning', headline, warning, [])
   }
   if (denial !== undefined) {
     const earlierMutations = unknownSteps.filter(

@@ -53,10 +53,10 @@ function Hop({ children, state, tone }: HopProps) {
 }
 
 function BundleHop({ entry }: { readonly entry: WebhookEntry }) {
-  const { bundle, certificate, webhook } = entry
+  const { bundle, certificate: status, webhook } = entry
   if (bundle === null) {
     return (
-      <Hop state={certificate.label} tone={certificate.tone}>
+      <Hop state={status.label} tone={status.tone}>
         CA bundle{' '}
         <span className="secondary-text">
           {' '}
@@ -81,7 +81,7 @@ function BundleHop({ entry }: { readonly entry: WebhookEntry }) {
               {bundle.invalidCount > 0 && `, ${pluralize(bundle.invalidCount, 'invalid PEM block')}`}{' '}
             </span>
           </span>
-          <Chip tone={certificate.tone === 'good' ? undefined : certificate.tone}>{certificate.label}</Chip>
+          <Chip tone={status.tone === 'good' ? undefined : status.tone}>{status.label}</Chip>
         </div>
         {certificates.slice(0, 5).map(cert => (
           <CertificateLine key={cert.fingerprint} certificate={cert} now={now} />

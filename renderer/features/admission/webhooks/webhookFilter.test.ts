@@ -46,7 +46,7 @@ const { webhooks } = buildWebhookInventory({
   },
   namespaces: loadedList(
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop', labels: { team: 'shop' } } },
-    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'pay' } },
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'payments' } },
   ),
   served: { resources: [], failedGroups: new Set() },
   services: () => loadedList(),
@@ -71,7 +71,7 @@ describe('filterWebhooks', () => {
     [{ resource: 'deployments.apps' }, ['all']],
     [{ resource: 'deployments.apps/scale' }, ['scale']],
     [{ operation: 'UPDATE' }, ['scale', 'all']],
-    [{ resource: 'pods', namespace: 'pay' }, ['pods', 'all']],
+    [{ resource: 'pods', namespace: 'payments' }, ['pods', 'all']],
     [{ text: 'role create' }, ['roles']],
     [{ text: 'deploy' }, ['scale', 'all']],
     [{ text: 'no Service or URL' }, ['pods', 'scale', 'all', 'roles', 'shop']],
@@ -91,22 +91,22 @@ it('formats the filtered count', () => {
 })
 
 it('reports the total timeout when a resource and an operation are selected', () => {
-  const filter = { ...noFilter, resource: 'pods', operation: 'CREATE', namespace: 'pay' }
+  const filter = { ...noFilter, resource: 'pods', operation: 'CREATE', namespace: 'payments' }
   expect(formatTimeoutHint(filterWebhooks(webhooks, filter), filter)).toBe(
-    'create pods in pay: mutating webhook timeouts add up to 40 s (request timeout: 34 s)',
+    'create pods in payments: mutating webhook timeouts add up to 40 s (request timeout: 34 s)',
   )
   expect(formatTimeoutHint(webhooks, noFilter)).toBe('')
 })
 
 it.each([
-  [{ resource: 'pods', namespace: 'none' }, 'No webhook matches the selected filters.'],
+  [{ resource: 'pods', namespace: 'missing' }, 'No webhook matches the selected filters.'],
   [{ text: ' zzz ' }, 'No webhook has “zzz” in its name, rules, address or problems.'],
   [
     { resource: 'pods', text: 'scale' },
     'No webhook that matches the selected filters has “scale” in its name, rules, address or problems.',
   ],
   [
-    { resource: 'pods', namespace: 'none', text: 'zzz' },
+    { resource: 'pods', namespace: 'missing', text: 'zzz' },
     'No webhook matches the selected filters and “zzz”.',
   ],
 ])('explains an empty result for %j', (overrides, expected) => {

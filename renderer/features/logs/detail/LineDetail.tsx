@@ -44,6 +44,7 @@ export function LineDetail(props: LogViewerProps) {
 
 function Line({ line, logs, params, actions }: LogViewerProps & { readonly line: PodLogLine }) {
   const { feed, tags } = logs
+  const { looks: displayOptions } = params
   const [isExpanded, setIsExpanded] = useState(false)
   const tag = tags.get(line.source)
   const isTruncated = line.truncatedLength > 0
@@ -72,7 +73,7 @@ function Line({ line, logs, params, actions }: LogViewerProps & { readonly line:
         )}
       </div>
       {line.fields !== null && (
-        <Fields fields={line.fields} columns={params.looks.columns} actions={actions} />
+        <Fields fields={line.fields} columns={displayOptions.columns} actions={actions} />
       )}
       <Section
         title="Text"

@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest'
 import { getRangeAtEnd, getRangeFrom, getWindowAround, getWindowAtEnd } from './range.ts'
 
+const viewportHeight = 600
+const lineHeight = 20
+
 it.each([
   [0, 1000, { first: 0, last: 39 }],
   [500, 1000, { first: 492, last: 539 }],
@@ -8,16 +11,16 @@ it.each([
   [0, 0, { first: 0, last: 0 }],
   [50, 10, { first: 10, last: 10 }],
 ])('renders the viewport plus overscan from line %d of %d', (index, total, range) => {
-  expect(getRangeFrom(index, 600, 20, total)).toEqual(range)
+  expect(getRangeFrom(index, viewportHeight, lineHeight, total)).toEqual(range)
 })
 
-it('renders the last lines at the end', () => {
-  expect(getRangeAtEnd(600, 20, 1000)).toEqual({ first: 961, last: 1000 })
-  expect(getRangeAtEnd(600, 20, 5)).toEqual({ first: 0, last: 5 })
+it('renders the last lines when scrolled to the end', () => {
+  expect(getRangeAtEnd(viewportHeight, lineHeight, 1000)).toEqual({ first: 961, last: 1000 })
+  expect(getRangeAtEnd(viewportHeight, lineHeight, 5)).toEqual({ first: 0, last: 5 })
 })
 
 it('requests a new window only when the range nears its edge', () => {
-  const first = getWindowAround(getWindowAtEnd(600, 20), { first: 492, last: 539 }, 10_000)
+  const first = getWindowAround(getWindowAtEnd(viewportHeight, lineHeight), { first: 492, last: 539 }, 10_000)
   expect(first).toEqual({ start: 422, count: 188 })
   expect(getWindowAround(first, { first: 500, last: 547 }, 10_000)).toBe(first)
   expect(getWindowAround(first, { first: 560, last: 607 }, 10_000)).not.toBe(first)
@@ -32,5 +35,5 @@ it('needs no margin at the start or end of the log', () => {
 
 it('caps the window at the protocol limit', () => {
   expect(getWindowAround({ start: 'end', count: 40 }, { first: 0, last: 400 }, 10_000).count).toBe(500)
-  expect(getWindowAtEnd(100_000, 20).count).toBe(500)
+  expect(getWindowAtEnd(100_000, lineHeight).count).toBe(500)
 })

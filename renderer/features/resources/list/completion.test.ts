@@ -29,20 +29,20 @@ describe('completeSelector', () => {
     ['app notin (w|', ['web', 'web-admin']],
     ['!ti|', ['tier']],
     ['app=|,tier=front', ['web', 'api', 'web-admin']],
-    ['tier|', null],
-    ['unknown=|', null],
-    ['tier in (front) |', null],
-    ['xyz|', null],
   ] as const)('completes %s with %j', (input, options) => {
     expect(complete(input)).toEqual(options)
   })
 
+  it.each(['tier|', 'unknown=|', 'tier in (front) |', 'xyz|'])('offers no completions for %s', input => {
+    expect(complete(input)).toBeNull()
+  })
+  
   it('replaces the typed prefix up to the caret', () => {
     expect(completeSelector('app=we,tier=x', 6, terms)).toMatchObject({ from: 4, to: 6 })
   })
 })
 
-describe('field selector terms', () => {
+describe('field selector suggestions', () => {
   const getValues = (column: string) => (column === 'Node' ? ['node-1'] : [])
 
   it("lists the kind's fields before the common ones", () => {

@@ -71,7 +71,7 @@ it.each([
   expect(getEmptyReason(table, query, 'Pods', false)).toMatchObject({ title, isTransient })
 })
 
-it('does not mention the API server or future updates for a snapshot', () => {
+it('mentions the snapshot when the context is an offline snapshot', () => {
   for (const query of [
     defaultQuery,
     { ...defaultQuery, namespaces: ['shop'] },

@@ -91,7 +91,7 @@ export function MapDetails({
         </div>
         {hasAdmission && ref !== null && (
           <div className={styles.admission}>
-            <Admission key={item.id} context={context} objectRef={ref} />
+            <DeferredAdmission key={item.id} context={context} objectRef={ref} />
           </div>
         )}
       </div>
@@ -100,7 +100,7 @@ export function MapDetails({
 }
 
 /** Renders after 300 ms, so that evaluating admission does not delay the first paint or arrow keys. */
-const Admission = memo(function Admission(props: ObjectProps): ReactNode {
+const DeferredAdmission = memo(function DeferredAdmission(props: ObjectProps): ReactNode {
   return useDelay(300) && <ObjectAdmission {...props} />
 }, isEqual)
 

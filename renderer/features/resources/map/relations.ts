@@ -22,11 +22,11 @@ export function groupRelatedNodes(
   const related = [
     ...edges
       .filter(({ to }) => to === id)
-      .map(({ type, from }) => ({ label: incomingLabels[type], other: from })),
-    ...edges.filter(({ from }) => from === id).map(({ label, to }) => ({ label, other: to })),
+      .map(({ type, from }) => ({ label: incomingLabels[type], nodeId: from })),
+    ...edges.filter(({ from }) => from === id).map(({ label, to }) => ({ label, nodeId: to })),
   ]
   return [...Map.groupBy(related, ({ label }) => label)].map(([label, links]) => [
     label,
-    [...new Set(links.flatMap(({ other }) => byId.get(other) ?? []))],
+    [...new Set(links.flatMap(({ nodeId }) => byId.get(nodeId) ?? []))],
   ])
 }

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest'
 import { toGraphStatus } from './status.ts'
 
 it.each([
-  [true, null, 'good'],
-  [false, null, null],
-  [true, 1000, null],
-])('shows healthy with complete=%s and staleSince=%s as %s', (complete, staleSince, tone) => {
+  ['marks a healthy object as good if the data is complete and current', true, null, 'good'],
+  ['does not mark a healthy object as good if the data is incomplete', false, null, null],
+  ['does not mark a healthy object as good if the data is stale', true, 1000, null],
+])('%s', (_title, complete, staleSince, tone) => {
   const coverage = { complete, staleSince, unreadable: [] }
   expect(toGraphStatus('healthy', coverage).tone).toBe(tone)
   // A degraded object is always marked as bad.

@@ -123,7 +123,7 @@ function useObjectShortcuts(
     if (event.defaultPrevented || isTyping(event)) return
     const command = commandOf(event)
     const tab = getTabForKey(command, resource)
-    const action = actions.find(({ action, keys }) => (action ?? keys) === command)
+    const action = actions.find(candidate => (candidate.action ?? candidate.keys) === command)
     if (tab === null && action === undefined) return
     event.preventDefault()
     if (tab !== null) selectTab(tab)

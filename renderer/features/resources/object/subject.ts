@@ -18,7 +18,7 @@ export const SubjectProvider = SubjectContext.Provider
 /** Returns the enclosing page's object. */
 export function useSubject(): Subject {
   const subject = use(SubjectContext)
-  if (subject === null) throw new Error('useSubject must be used inside SubjectProvider')
+  if (subject === null) throw new Error('useCurrentObject must be used inside CurrentObjectProvider')
   return subject
 }
 

@@ -159,7 +159,7 @@ test.each(['Assign', 'ModifySet', 'AssignImage', 'AssignMetadata'])(
   },
 )
 
-test('does not report an expanded workload as unmatched', () => {
+test('reports a workload that an ExpansionTemplate expands as not evaluated', () => {
   const spec = {
     applyTo: [{ groups: ['apps'], versions: ['v1'], kinds: ['Deployment'] }],
     generatedGVK: { version: 'v1', kind: 'Pod' },

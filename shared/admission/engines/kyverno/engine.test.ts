@@ -149,7 +149,7 @@ describe('legacy matching', () => {
     [{ preconditions: { all: [{ key: 'a' }] } }, 'unknown'],
     [{ validate: undefined, mutate: { patchStrategicMerge: {} } }, 'unknown'],
     [{ validate: undefined, generate: { kind: 'ConfigMap' } }, 'allowed'],
-  ])('matches %j without evaluating it', (rule, verdict) => {
+  ])('matches but does not evaluate the non-CEL rule %j', (rule, verdict) => {
     expect(evaluate([legacyPolicy(rule)])).toMatchObject([{ outcome: 'notEvaluated', remedy: 'dryRun' }])
     expect(respond([legacyPolicy(rule)]).verdict).toBe(verdict)
   })
@@ -221,7 +221,7 @@ describe('CEL policies', () => {
     ])
   })
 
-  test('keeps metadata.namespace in autogen', () => {
+  test('does not rewrite metadata.namespace in autogen rules, and honors the controller list', () => {
     const validations = [teamValidation, { expression: "object.metadata.namespace == 'shop'" }]
     const request = createRequest(deployment({ team: 'a' }))
     expect(evaluate([celPolicy({ validations })], request)).toMatchObject([{ outcome: 'pass' }])
@@ -310,7 +310,7 @@ describe('the engine', () => {
     [{ resourceFilters: '[Pod,*,db] [Pod/*,lab,*]' }, 'fail'],
     [{ excludeGroups: 'system:nodes, system:auth*' }, 'notMatched'],
     [{ excludeGroups: 'system:auth*', excludeUsernames: '!ada' }, 'fail'],
-  ])('applies the ConfigMap %j', (data, outcome) => {
+  ])('applies the ConfigMap settings %j to admission but not to audits', (data, outcome) => {
     expect(evaluate([celPolicy(), config(data)])).toMatchObject([{ outcome }])
     expect(evaluate([celPolicy(), config(data)], createRequest(pod()), { point: 'audit' })).toMatchObject([
       { outcome: 'fail' },
@@ -329,7 +329,7 @@ describe('the engine', () => {
     )
   })
 
-  test('gives no verdict if policies or the ConfigMap are unreadable', () => {
+  test('returns an unknown verdict if policies or the ConfigMap are unreadable', () => {
     expect(respond([celPolicy()], { ValidatingPolicy: forbidden }).verdict).toBe('unknown')
     expect(respond([celPolicy()], { ConfigMap: forbidden }).verdict).toBe('unknown')
   })
@@ -375,7 +375,7 @@ describe('the engine', () => {
     ])
   })
 
-  test('reads each object once, and ignores kinds of other groups', () => {
+  test('caches parsed policies, and ignores kinds of other groups', () => {
     const cluster = createEngineTestCluster([legacyPolicy()])
     expect(readEngines(cluster).policies[0]).toBe(readEngines(cluster).policies[0])
     expect(

@@ -192,7 +192,7 @@ const scalingRules: Readonly<Record<'scaleUp' | 'scaleDown', () => DefaultValues
   ],
 }
 
-const behavior: Rule = {
+const behaviorRule: Rule = {
   overrides: ['scaleUp', 'scaleDown'],
   apply: fields => {
     for (const direction of ['scaleUp', 'scaleDown'] as const) {
@@ -205,7 +205,7 @@ const behavior: Rule = {
 export const autoscalerRules: readonly (readonly [string, Rule])[] = [
   ['HorizontalPodAutoscaler@autoscaling/v1', v1Rule],
   ['HorizontalPodAutoscaler@autoscaling/v2', v2Rule],
-  ['HorizontalPodAutoscalerBehavior@autoscaling/v2', behavior],
+  ['HorizontalPodAutoscalerBehavior@autoscaling/v2', behaviorRule],
   [
     'HPAScalingRules@autoscaling/v2',
     defaultedByParent('selectPolicy', 'policies', 'stabilizationWindowSeconds'),

@@ -109,7 +109,7 @@ describe('taints and tolerations', () => {
       [{ key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }],
       ['not-ready', 'unreachable'],
     ],
-  ])('adds missing tolerations to a pod that tolerates %s', (_, tolerations, added) => {
+  ])('adds only the missing tolerations to a pod that tolerates %s', (_, tolerations, added) => {
     const { object } = run(defaultTolerationSeconds, pod({ tolerations }))
     const allTolerations = specOf(object).tolerations as readonly JsonObject[]
     expect(allTolerations.slice(tolerations.length)).toEqual(
@@ -235,12 +235,12 @@ describe('RuntimeClass', () => {
   })
 
   it.each([
-    ['the overhead of its class', { runtimeClassName: 'fast', overhead: { cpu: '0.25' } }, true],
-    ['no overhead', { runtimeClassName: 'fast' }, false],
-    ['overhead without a class', { overhead: { cpu: '1' } }, false],
-    ['overhead that its class does not define', { runtimeClassName: 'plain', overhead: { cpu: '1' } }, false],
-    ['no class and no overhead', {}, true],
-  ])('validates a pod with %s', (_, spec, allowed) => {
+    ['allows a pod with the overhead of its class', { runtimeClassName: 'fast', overhead: { cpu: '0.25' } }, true],
+    ['rejects a pod that omits the overhead of its class', { runtimeClassName: 'fast' }, false],
+    ['rejects overhead without a class', { overhead: { cpu: '1' } }, false],
+    ['rejects overhead that the class does not define', { runtimeClassName: 'plain', overhead: { cpu: '1' } }, false],
+    ['allows a pod with no class and no overhead', {}, true],
+  ])('%s', (_, spec, allowed) => {
     expect(run(runtimeClassOverhead, pod(spec), cluster).denied === undefined).toBe(allowed)
   })
 
@@ -264,7 +264,7 @@ describe('default classes', () => {
   ) => ({
     metadata: { name, creationTimestamp: createdAt, annotations: { [key]: 'true' } },
   })
-  const claim = (object: JsonObject) =>
+  const pvcRequest = (object: JsonObject) =>
     createRequest(object, forResource('', 'persistentvolumeclaims', 'PersistentVolumeClaim'))
   const older = defaultClass('a', '2025-01-01T00:00:00Z')
   const newer = defaultClass('b', '2026-01-01T00:00:00Z', 'storageclass.beta.kubernetes.io/is-default-class')
@@ -281,7 +281,7 @@ describe('default classes', () => {
       undefined,
     ],
   ])('%s', (_, object, classes, expected) => {
-    const result = run(defaultStorageClass, claim(object), createClusterState(['StorageClass', classes]))
+    const result = run(defaultStorageClass, pvcRequest(object), createClusterState(['StorageClass', classes]))
     expect(specOf(result.object).storageClassName).toBe(expected)
   })
 
@@ -302,16 +302,16 @@ describe('default classes', () => {
 
   it('is unknown if StorageClasses are unreadable', () => {
     const cluster = createClusterState(['StorageClass', unreadable('storageclasses')])
-    expect(run(defaultStorageClass, claim({ spec: {} }), cluster).gaps).toHaveLength(1)
+    expect(run(defaultStorageClass, pvcRequest({ spec: {} }), cluster).gaps).toHaveLength(1)
   })
 })
 
 describe('storage', () => {
   it.each([
-    ['', 'persistentvolumes', 'kubernetes.io/pv-protection'],
-    ['', 'persistentvolumeclaims', 'kubernetes.io/pvc-protection'],
-    ['storage.k8s.io', 'volumeattributesclasses', 'kubernetes.io/vac-protection'],
-  ])('%s %s gets the finalizer %s once', (group, resource, finalizer) => {
+    ['kubernetes.io/pv-protection', 'persistentvolumes', ''],
+    ['kubernetes.io/pvc-protection', 'persistentvolumeclaims', ''],
+    ['kubernetes.io/vac-protection', 'volumeattributesclasses', 'storage.k8s.io'],
+    ])('adds the finalizer %s to %s only once', (finalizer, resource, group) => {
     const request = (metadata: JsonObject) => createRequest({ metadata }, forResource(group, resource, ''))
     const first = run(storageObjectInUse, request({ finalizers: ['x'] })).object
     expect(first?.metadata).toEqual({ finalizers: ['x', finalizer] })

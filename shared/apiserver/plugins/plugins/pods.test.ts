@@ -39,16 +39,16 @@ describe('ServiceAccount', () => {
   })
 
   it.each([
-    ['the pod opts out', { automountServiceAccountToken: false }, {}, false],
-    ['the account opts out', {}, { automountServiceAccountToken: false }, false],
+    ['does not mount the token if the pod opts out', { automountServiceAccountToken: false }, {}, false],
+    ['does not mount the token if the account opts out', {}, { automountServiceAccountToken: false }, false],
     [
-      'the pod overrides the account',
+      'mounts the token if the pod opts in and the account opts out',
       { automountServiceAccountToken: true },
       { automountServiceAccountToken: false },
       true,
     ],
     [
-      'every container already uses the mount path',
+      'adds no token volume if every container already uses the mount path',
       {
         containers: [
           container('a', { volumeMounts: [{ mountPath: '/var/run/secrets/kubernetes.io/serviceaccount' }] }),
@@ -57,7 +57,7 @@ describe('ServiceAccount', () => {
       {},
       false,
     ],
-  ])('decides whether to mount the token when %s', (_, spec, overrides, isMounted) => {
+  ])('%s', (_, spec, overrides, isMounted) => {
     const request = pod({ containers: [container('a')], ...spec })
     const { object } = run(serviceAccount, request, clusterWithAccounts(account(overrides)))
     expect(specOf(object).volumes !== undefined).toBe(isMounted)
@@ -283,10 +283,10 @@ describe('LimitRanger', () => {
   })
 
   it.each([
-    ['an update', { operation: 'UPDATE' as const }, 0],
-    ['a resize', { operation: 'UPDATE' as const, subresource: 'resize' }, 1],
-    ['a terminating pod', { oldObject: { metadata: { deletionTimestamp: 'x' } } }, 0],
-  ])('checks only new pods and resizes: %s', (_, overrides, stepCount) => {
+    ['skips an update', { operation: 'UPDATE' as const }, 0],
+    ['checks a resize', { operation: 'UPDATE' as const, subresource: 'resize' }, 1],
+    ['skips a terminating pod', { oldObject: { metadata: { deletionTimestamp: 'x' } } }, 0],
+  ])('%s', (_, overrides, stepCount) => {
     const request = { ...pod({ containers: [] }), ...overrides }
     expect(run(limitBounds, request, clusterWithLimit({ type: 'Container' })).steps).toHaveLength(stepCount)
   })
@@ -296,6 +296,9 @@ describe('LimitRanger', () => {
       run(limitDefaults, pod({}), createClusterState(['LimitRange', unreadable('limitranges')])).gaps,
     ).toHaveLength(1)
     expect(run(limitDefaults, pod({}), createClusterState()).steps).toEqual([])
+    })
+    
+    it('is unknown if the request object is unknown', () => {
     const objectlessRequest = { ...pod({}), isObjectKnown: false }
     expect(
       run(limitDefaults, objectlessRequest, clusterWithLimit({ type: 'Container' })).steps,

@@ -18,19 +18,20 @@ const container = (securityContext: JsonObject = {}, overrides: JsonObject = {})
   securityContext,
   ...overrides,
 })
+const serverMinor = 36
 const describeViolations = (
   spec: JsonObject,
   level: Level,
   version: number | 'latest' = 'latest',
   metadata: JsonObject = {},
-) => formatViolations(findViolations({ level, version }, toCheckedPod(metadata, spec), 36))
+) => formatViolations(findViolations({ level, version }, toCheckedPod(metadata, spec), serverMinor))
 const singleContainerSpec = (securityContext: JsonObject, overrides: JsonObject = {}) => ({
   containers: [container(securityContext, overrides)],
 })
 
 describe('baseline', () => {
   it.each<[string, JsonObject, string]>([
-    ['no settings', singleContainerSpec({}), ''],
+    ['an empty securityContext', singleContainerSpec({}), ''],
     [
       'privileged',
       singleContainerSpec({ privileged: true }),
@@ -270,7 +271,7 @@ describe('PodSecurity', () => {
     ['', 'replicationcontrollers', { spec: {} }, false],
     ['example.com', 'deployments', { spec: { template: { spec: privilegedSpec } } }, false],
   ])(
-    'warns only for built-in workloads with a violating template: %s %s',
+    'warns only for built-in workloads with a violating template (group %j, resource %s)',
     (group, resource, object, hasWarning) => {
       const result = run(
         createRequest(object as JsonObject, { resource: { group, version: 'v1', resource } }),
@@ -280,12 +281,12 @@ describe('PodSecurity', () => {
   )
 
   it.each<[string, Partial<TraceRequest>, boolean]>([
-    ['no change', { oldObject: { spec: privilegedSpec } }, false],
-    ['an image changes', { oldObject: { spec: { containers: [{ name: 'c', image: 'y' }] } } }, true],
-    ['a container is added', { oldObject: { spec: { containers: [] } } }, true],
-    ['a resize', { subresource: 'resize', oldObject: { spec: privilegedSpec } }, false],
-    ['a status update', { subresource: 'status', oldObject: { spec: {} } }, false],
-  ])('checks only significant pod updates: %s', (_, overrides, isChecked) => {
+    ['skips an update that changes nothing', { oldObject: { spec: privilegedSpec } }, false],
+    ['checks an update that changes an image', { oldObject: { spec: { containers: [{ name: 'c', image: 'y' }] } } }, true],
+    ['checks an update that adds a container', { oldObject: { spec: { containers: [] } } }, true],
+    ['skips a resize', { subresource: 'resize', oldObject: { spec: privilegedSpec } }, false],
+    ['skips a status update', { subresource: 'status', oldObject: { spec: {} } }, false],
+  ])('%s', (_, overrides, isChecked) => {
     expect(run(pod(privilegedSpec, { operation: 'UPDATE', ...overrides })).denied !== undefined).toBe(
       isChecked,
     )

@@ -109,16 +109,16 @@ describe('ResourceQuota', () => {
     ['BestEffort', { scopes: ['BestEffort'] }, { containers: [{ name: 'c' }] }, true],
     ['NotBestEffort', { scopes: ['NotBestEffort'] }, { containers: [{ name: 'c' }] }, false],
     ['only one of two scopes matches', { scopes: ['BestEffort', 'Terminating'] }, { containers: [] }, false],
-    ['a priority class', selector('PriorityClass', 'In', ['high']), { priorityClassName: 'high' }, true],
+    ['In with a listed priority class', selector('PriorityClass', 'In', ['high']), { priorityClassName: 'high' }, true],
     [
-      'another priority class',
+      'In with an unlisted priority class',
       selector('PriorityClass', 'In', ['high']),
       { priorityClassName: 'low' },
       false,
     ],
     ['NotIn without a priority class', selector('PriorityClass', 'NotIn', ['high']), {}, true],
     ['Exists without a priority class', selector('PriorityClass', 'Exists'), {}, false],
-    ['no priority class', selector('PriorityClass', 'DoesNotExist'), {}, true],
+    ['DoesNotExist without a priority class', selector('PriorityClass', 'DoesNotExist'), {}, true],
     [
       'affinity across namespaces',
       { scopes: ['CrossNamespacePodAffinity'] },
@@ -135,7 +135,7 @@ describe('ResourceQuota', () => {
       { affinity: { podAffinity: {} } },
       false,
     ],
-  ])('applies to its scopes: %s', (_, spec, podSpec, applies) => {
+  ])('evaluates quota scopes: %s', (_, spec, podSpec, applies) => {
     const result = run(pod({ cpu: '1' }, podSpec), { ...quota({}, {}, spec), status: exhaustedStatus })
     expect(result.denied !== undefined).toBe(applies)
     if (!applies) expect(result.steps).toMatchObject([{ outcome: 'notMatched', name: 'q' }])
@@ -171,7 +171,7 @@ describe('ResourceQuota', () => {
     ],
     ['PVCs', resourceRequest('', 'persistentvolumeclaims', { spec: {} }), 'persistentvolumeclaims', '1'],
     [
-      'storage of a class, in whole bytes',
+      'storage per StorageClass, rounded up to whole bytes',
       resourceRequest('', 'persistentvolumeclaims', {
         spec: { storageClassName: 'gold', resources: { requests: { storage: '1500m' } } },
       }),
@@ -206,7 +206,7 @@ describe('ResourceQuota', () => {
   it.each<[string, TraceRequest]>([
     ['cluster-scoped objects', resourceRequest('', 'nodes', {}, { namespace: '' })],
     ['events', resourceRequest('events.k8s.io', 'events', {})],
-    ['reviews', resourceRequest('authorization.k8s.io', 'selfsubjectaccessreviews', {})],
+    ['access reviews', resourceRequest('authorization.k8s.io', 'selfsubjectaccessreviews', {})],
     ['a delete', pod({}, {}, { operation: 'DELETE' })],
     ['a pod update', pod({}, {}, { operation: 'UPDATE', oldObject: { spec: {} } })],
     [
@@ -226,7 +226,7 @@ describe('ResourceQuota', () => {
     )
   })
 
-  it('is unknown if quotas are unreadable or the object is not provided', () => {
+  it('reports unknown if quotas are unreadable or usage depends on an object that is not provided', () => {
     const cluster = createClusterState(['ResourceQuota', unreadable('resourcequotas')])
     const request = pod({})
     expect(resourceQuota.run(request, request.object, cluster)).toMatchObject({

@@ -27,10 +27,10 @@ const quotaKind = { group: '', version: 'v1', kind: 'ResourceQuota' }
 const ignoredResources: ReadonlySet<string> = new Set([
   ...['bindings', 'componentstatuses', 'events', 'events.events.k8s.io'],
   ...['tokenreviews', 'selfsubjectreviews'].map(name => `${name}.authentication.k8s.io`),
-  ...['subject', 'selfsubject', 'localsubject']
-    .map(name => `${name}accessreviews`)
-    .concat('selfsubjectrulesreviews')
-    .map(name => `${name}.authorization.k8s.io`),
+  'subjectaccessreviews.authorization.k8s.io',
+  'selfsubjectaccessreviews.authorization.k8s.io',
+  'localsubjectaccessreviews.authorization.k8s.io',
+  'selfsubjectrulesreviews.authorization.k8s.io',
 ])
 
 /**
@@ -131,7 +131,7 @@ function checkQuota(run: PluginRun, quota: KubeObject, delta: ResourceList): Plu
       ? `The request does not count against ResourceQuota ${name}.`
       : `The request counts ${formatQuantities(requested)} against ResourceQuota ${name}. Used: ${formatQuantities(maskResources(used, requested.keys()))} of ${formatQuantities(maskResources(hard, requested.keys()))}.`
   if (requested.size === 0) return run.step('passed', reason, { name, field })
-  const total = Object.fromEntries(
+  const newUsed = Object.fromEntries(
     [...newUsage].map(([resource, quantity]) => [resource, printQuantity(quantity)]),
   )
   const { metadata, spec } = quota
@@ -140,7 +140,7 @@ function checkQuota(run: PluginRun, quota: KubeObject, delta: ResourceList): Plu
     kind: quotaKind.kind,
     metadata: { name, namespace: metadata.namespace, uid: metadata.uid ?? '' },
     spec,
-    status: { used: total },
+    status: { used: newUsed },
   })
   return run.step('passed', reason, { name, field, chargedQuota })
 }

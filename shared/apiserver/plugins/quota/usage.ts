@@ -33,9 +33,8 @@ export interface Evaluator {
   readonly checkConstraints: (tracked: readonly string[], object: JsonObject) => string | null
 }
 
-const legacyCountResources: ReadonlySet<string> = new Set([
-  ...['configmaps', 'resourcequotas', 'replicationcontrollers', 'secrets'],
-])
+const legacyCountResources = new Set([
+  'configmaps', 'resourcequotas', 'replicationcontrollers', 'secrets'])
 
 export function createEvaluator(request: TraceRequest, object: JsonObject, cluster: ClusterState): Evaluator {
   const { group, resource } = request.resource
@@ -58,9 +57,7 @@ const podResources: ReadonlySet<string> = new Set([
   ...['cpu', 'memory', 'ephemeral-storage'].flatMap(name => [`requests.${name}`, `limits.${name}`]),
 ])
 /** If a quota tracks one of these resources, every container must specify it. */
-const requiredResources: readonly string[] = [
-  ...['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory'],
-]
+const requiredResources = ['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory']
 
 function createPodEvaluator(request: TraceRequest, object: JsonObject, cluster: ClusterState): Evaluator {
   const isCreate = request.operation === 'CREATE' && request.subresource === ''

@@ -71,7 +71,7 @@ it('shows a template as the policy and its constraints as bindings', () => {
   ])
 })
 
-it('gives the reason for each exemption', () => {
+it('explains why a policy is enforced, exempt or failing in a namespace', () => {
   expect(describeCoverage(buildRows([...gatekeeper, config]), 'shop')).toBe(
     'enforced: The namespace is not excluded.',
   )
@@ -112,21 +112,20 @@ const kyvernoOnNamespaces = (resources: string, exclude = '{}'): readonly string
 ]
 
 it.each([
-  ['warned warned', gatekeeperOnNamespaces('')],
-  ['warned warned', gatekeeperOnNamespaces('scope: Cluster')],
-  ['inactive inactive', gatekeeperOnNamespaces('scope: Namespaced')],
-  ['warned exempt', gatekeeperOnNamespaces('excludedNamespaces: [lab]')],
-  ['warned exempt', gatekeeperOnNamespaces('name: sh*')],
-  ['warned exempt', gatekeeperOnNamespaces('labelSelector: {matchLabels: {team: shop}}')],
-  ['enforced enforced', kyvernoOnNamespaces('')],
-  ['enforced exempt', kyvernoOnNamespaces('selector: {matchLabels: {team: shop}}')],
-  ['enforced exempt', kyvernoOnNamespaces('', '{any: [{resources: {names: [lab]}}]}')],
-  ['exempt exempt', kyvernoOnNamespaces('namespaceSelector: {matchLabels: {team: shop}}')],
-])('reports coverage "%s" for the Namespace objects shop and lab (case %#)', (expected, objects) => {
+  ['warned', 'warned', gatekeeperOnNamespaces('')],
+  ['warned', 'warned', gatekeeperOnNamespaces('scope: Cluster')],
+  ['inactive', 'inactive', gatekeeperOnNamespaces('scope: Namespaced')],
+  ['warned', 'exempt', gatekeeperOnNamespaces('excludedNamespaces: [lab]')],
+  ['warned', 'exempt', gatekeeperOnNamespaces('name: sh*')],
+  ['warned', 'exempt', gatekeeperOnNamespaces('labelSelector: {matchLabels: {team: shop}}')],
+  ['enforced', 'enforced', kyvernoOnNamespaces('')],
+  ['enforced', 'exempt', kyvernoOnNamespaces('selector: {matchLabels: {team: shop}}')],
+  ['enforced', 'exempt', kyvernoOnNamespaces('', '{any: [{resources: {names: [lab]}}]}')],
+  ['exempt', 'exempt', kyvernoOnNamespaces('namespaceSelector: {matchLabels: {team: shop}}')],
+])('reports the Namespace shop as %s and lab as %s (case %#)', (shopState, labState, objects) => {
   const rows = buildRows(objects.map(manifest => manifest.replaceAll('configmaps', 'namespaces')))
-  expect(['shop', 'lab'].map(team => describeCoverage(rows, team, { team }).split(':')[0]).join(' ')).toBe(
-    expected,
-  )
+  const states = ['shop', 'lab'].map(name => describeCoverage(rows, name, { team: name }).split(':')[0])
+  expect(states).toEqual([shopState, labState])
 })
 
 it('lists each constraint with its own action and resources', () => {

@@ -188,7 +188,7 @@ describe('supported verbs', () => {
 describe('invalid requests', () => {
   const csvHeaders = { 'content-type': 'text/csv' }
   const jsonPatchHeaders = { 'content-type': 'application/json-patch+json' }
-  const patch = { 'content-type': mergePatch }
+  const mergePatchHeaders = { 'content-type': mergePatch }
   it.each([
     ['invalid JSON', 'POST', `${shop}/configmaps`, 'x', {}, 400],
     ['an array', 'POST', `${shop}/configmaps`, '[]', {}, 400],
@@ -237,7 +237,7 @@ describe('invalid requests', () => {
     ],
     ['a mismatched name', 'PUT', `${shop}/configmaps/feature-flags`, configMap('other'), {}, 400],
     ['a missing object', 'PUT', `${shop}/configmaps/missing`, configMap('missing'), {}, 404],
-    ['a missing object', 'PATCH', `${shop}/configmaps/missing`, {}, patch, 404],
+    ['a missing object', 'PATCH', `${shop}/configmaps/missing`, {}, mergePatchHeaders, 404],
     ['a missing object', 'DELETE', `${shop}/configmaps/missing`, undefined, {}, 404],
     [
       'an apply without a manager',
@@ -269,7 +269,7 @@ describe('invalid requests', () => {
       'PATCH',
       `${shop}/configmaps/feature-flags`,
       '{"__proto__": {"x": 1}, "data": {"__proto__": "y"}}',
-      patch,
+      mergePatchHeaders,
       200,
     ],
     ['an exec request', 'POST', `${shop}/pods/x/exec`, {}, {}, 400],
@@ -303,9 +303,9 @@ describe('invalid requests', () => {
 })
 
 describe('authorization', () => {
-  const impersonate = (user: string, ...groups: readonly string[]) => ({
+  const impersonate = (user: string, group?: string) => ({
     'impersonate-user': user,
-    ...(groups.length === 0 ? {} : { 'impersonate-group': groups[0] ?? '' }),
+    ...(group === undefined ? {} : { 'impersonate-group': group }),
   })
   it('enforces RBAC', async () => {
     const path = `${apps}/payments/deployments/gateway?dryRun=All`
@@ -346,7 +346,7 @@ describe('authorization', () => {
     })
   })
 
-  it('applies the same rules to access reviews', async () => {
+  it('evaluates access, rules and self-subject reviews for the given user', async () => {
     const review = (kind: string, spec: object, headers = {}) =>
       send('POST', `/apis/authorization.k8s.io/v1/${kind}`, { spec }, headers)
     const attributes = {
@@ -410,19 +410,19 @@ describe('simulated webhooks', () => {
   })
 
   it('runs scripted webhooks and warns that they are simulated', async () => {
-    const image = (tag: string) => ({
+    const imagePatch = (tag: string) => ({
       spec: {
         template: { spec: { containers: [{ name: 'web', image: `${validImage.split(':')[0]}:${tag}` }] } },
       },
     })
-    const type = { 'content-type': 'application/strategic-merge-patch+json' }
+    const headers = { 'content-type': 'application/strategic-merge-patch+json' }
     const path = `${apps}/shop/deployments/web?dryRun=All`
-    const denied = await send('PATCH', path, image('latest'), type)
+    const denied = await send('PATCH', path, imagePatch('latest'), headers)
     expect([denied.status, denied.body.message]).toEqual([
       403,
       'admission webhook "workloads.guard.lanternfish.example" denied the request: container web: the latest tag is not allowed',
     ])
-    const accepted = await send('PATCH', path, image('2.15.0'), type)
+    const accepted = await send('PATCH', path, imagePatch('2.15.0'), headers)
     expect(accepted.warnings).toContain('simulated: the sidecar injector annotates the template')
     expect(JSON.stringify(accepted.body.spec)).toContain('sidecar.lanternfish.example/proxy')
   })

@@ -37,10 +37,8 @@ export function checkEviction(store: SnapshotStore, pod: KubeObject): KubeObject
 function canEvictUnhealthyPod(pod: KubeObject, pdb: KubeObject): boolean {
   if (hasCondition(pod, 'Ready')) return false
   if (at(pdb, 'spec', 'unhealthyPodEvictionPolicy') === 'AlwaysAllow') return true
-  const [current, desired] = ['currentHealthy', 'desiredHealthy'].map(field =>
-    integer(at(pdb, 'status', field)),
-  )
-  return (desired ?? 0) > 0 && (current ?? 0) >= (desired ?? 0)
+  const desired = integer(at(pdb, 'status', 'desiredHealthy'))
+  return desired > 0 && integer(at(pdb, 'status', 'currentHealthy')) >= desired
 }
 
 /** @throws StatusError 403 or 429 if the PDB allows no disruptions */

@@ -78,7 +78,7 @@ export function serverSideApply(
   if (conflicts.length === 0) return object
   throw applyConflictError(
     conflicts.flatMap(({ path, managers }) =>
-      managers.map(owner => ({ field: formatServerPath(path), owner: formatManager(owner, live) })),
+      managers.map(name => ({ field: formatServerPath(path), owner: formatManager(name, live) })),
     ),
   )
 }

@@ -17,12 +17,12 @@ const resourcesWithGeneration = new Set([
   'policy/poddisruptionbudgets',
   'scheduling.k8s.io/priorityclasses',
   ...[
-    ...['mutatingadmissionpolicies', 'mutatingadmissionpolicybindings', 'mutatingwebhookconfigurations'],
-    ...[
-      'validatingadmissionpolicies',
-      'validatingadmissionpolicybindings',
-      'validatingwebhookconfigurations',
-    ],
+    'mutatingadmissionpolicies',
+    'mutatingadmissionpolicybindings',
+    'mutatingwebhookconfigurations',
+    'validatingadmissionpolicies',
+    'validatingadmissionpolicybindings',
+    'validatingwebhookconfigurations',
   ].map(name => `admissionregistration.k8s.io/${name}`),
 ])
 

@@ -393,7 +393,7 @@ export class WriteHandler {
     stored: KubeObject,
     { object, isRemoved }: Deletion,
   ): object {
-    const storageResource = ('stored' in resource ? resource.stored : undefined) ?? resource
+    const storageResource = ('storageResource' in resource ? resource.storageResource : undefined) ?? resource
     if (!isRemoved) return this.#writer.update(storageResource, stored, object as unknown as KubeObject)
     this.#writer.remove(storageResource, stored)
     return object

@@ -10,8 +10,8 @@ export interface WriteResponse {
 }
 
 export const emptyTrace: Trace = {
-  ...{ verdict: 'denied', status: null, steps: [], warnings: [], auditAnnotations: {} },
-  ...{ objects: [], assumptions: [], gaps: [], dependencies: [] },
+  verdict: 'denied', status: null, steps: [], warnings: [], auditAnnotations: {},
+  objects: [], assumptions: [], gaps: [], dependencies: [],
 }
 
 export function success(trace: Trace, code: number, body: object): WriteResponse {

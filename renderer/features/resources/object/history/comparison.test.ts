@@ -42,7 +42,7 @@ describe('compareRevisions', () => {
     expect(result.rows.filter(row => row.kind === 'changed')).toHaveLength(1)
   })
 
-  it('ignores the status only if the option is set', () => {
+  it('ignores the status only if withoutServerFields is set', () => {
     const pair = [
       { revision: revision('object'), object: deployment('a:1', 1, { status: { replicas: 0 } }) },
       { revision: revision('object'), object: deployment('a:1', 1, { status: { replicas: 1 } }) },

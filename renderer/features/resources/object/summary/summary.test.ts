@@ -62,7 +62,7 @@ describe('data', () => {
     ])
   })
 
-  it('masks Secret data and returns null for other kinds', () => {
+  it('marks Secret values as masked, and returns null for a custom kind named ConfigMap', () => {
     const entries = getDataEntries(
       createObject('v1', 'Secret', { data: { k: '(12 bytes, fingerprint 3fa9c1)' } }),
     )
@@ -160,7 +160,7 @@ describe('container failures', () => {
   })
 })
 
-it('does not repeat the Suspended badge of a CronJob', () => {
+it('omits the Suspended field of a CronJob, which already has a Suspended badge', () => {
   expect(getTerms(createObject('batch/v1', 'CronJob', { spec: { suspend: true } }))).not.toContain(
     'Suspended',
   )

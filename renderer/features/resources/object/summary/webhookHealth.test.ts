@@ -49,6 +49,6 @@ test.each([
   ['admissionregistration.k8s.io/v1', 'MutatingWebhookConfiguration', true],
   ['admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', false],
   ['example.com/v1', 'MutatingWebhookConfiguration', false],
-])('%s %s configures webhooks: %s', (apiVersion, kind, expected) => {
+])('isWebhookConfiguration(%s %s) returns %s', (apiVersion, kind, expected) => {
   expect(isWebhookConfiguration({ apiVersion, kind, metadata: { name: 'a' } })).toBe(expected)
 })

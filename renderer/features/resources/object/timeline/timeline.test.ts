@@ -137,7 +137,7 @@ describe('axis', () => {
     to: minutesAgo(minutes),
   })
 
-  test('defaults to the shortest span that fits the events', () => {
+  test('picks the default span from the age of the events', () => {
     expect(getDefaultSpan([], now)).toBe('1h')
     expect(getDefaultSpan([entryAt(2), entryAt(12)], now)).toBe('15m')
     expect(getDefaultSpan([entryAt(2), entryAt(61)], now)).toBe('1h')

@@ -41,7 +41,7 @@ describe('YAML document', () => {
   })
 })
 
-describe('FieldNotes', () => {
+describe('field documentation', () => {
   const schema = {
     root: 'Thing',
     schemas: {
